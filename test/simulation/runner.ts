@@ -19,6 +19,9 @@ export interface RunOptions {
   readonly onOutcome: (outcome: Outcome) => boolean | void;
 }
 
+/** Nearly all that a seed allocates dies young: with a larger young generation it takes a seventh less time. */
+const PLAYER_FLAGS = ["--enable-source-maps", "--min-semi-space-size=32", "--max-semi-space-size=64"];
+
 type Seed = Pick<PlayRequest, "scene" | "seed">;
 
 const failed = ({ scene, seed }: Seed, promise: string, detail: string): Outcome => ({
@@ -58,7 +61,7 @@ export async function runSeeds(seeds: Iterable<Seed>, { processes, verbose = fal
   const worker = async (): Promise<void> => {
     let child: ChildProcess | undefined;
     for (let next = left.next(); next.done !== true && !enough; next = left.next()) {
-      if (child === undefined || dead.has(child)) child = fork(program, { cwd: project, execArgv: ["--enable-source-maps"] });
+      if (child === undefined || dead.has(child)) child = fork(program, { cwd: project, execArgv: PLAYER_FLAGS });
       if (onOutcome(await playOne(child, next.value)) === true) enough = true;
     }
     child?.kill();
