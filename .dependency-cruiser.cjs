@@ -4,7 +4,7 @@
  */
 const may = {
   "ground/platform": [],
-  "ground/tls": [],
+  "ground/tls": ["ground/platform"],
   "ground/h2": ["ground/platform"],
   "ground/proto": [],
   "ground/schedule": [],
@@ -85,13 +85,13 @@ const may = {
     "programs",
   ],
   "programs/kubectl": ["kubernetes/schema", "ground/platform", "programs"],
-  "programs/openssl": ["ground/tls", "programs"],
-  "programs/cfssl": ["ground/tls", "ground/proto", "programs"],
+  "programs/openssl": ["ground/platform", "ground/tls", "programs"],
+  "programs/cfssl": ["ground/platform", "ground/tls", "ground/proto", "programs"],
   "programs/etcd-dump": ["etcd/wal", "etcd/bbolt", "ground/proto", "ground/platform", "programs"],
-  "programs/awk": ["programs/text", "programs"],
-  "programs/text": ["programs"],
-  "programs/grep": ["programs/text", "programs"],
-  "programs/sed": ["programs/text", "programs"],
+  "programs/awk": ["ground/platform", "programs/text", "programs"],
+  "programs/text": ["ground/platform", "programs"],
+  "programs/grep": ["ground/platform", "programs/text", "programs"],
+  "programs/sed": ["ground/platform", "programs/text", "programs"],
   "programs/auger": ["kubernetes/schema", "etcd/bbolt", "ground/proto", "ground/platform", "programs"],
   // of the lab its words alone, as the rest of a host
   "hosts/shell": [
@@ -119,6 +119,7 @@ const may = {
     "kubernetes/schema",
     "programs",
     "programs/openssl",
+    "programs/text",
     "etcd/client",
     "ground/tls",
     "ground/platform",

@@ -1,5 +1,4 @@
 /** The files that a new host has: etcd's configuration, unit files, the programs, and a home to stand in. */
-import { existsSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
@@ -10,14 +9,27 @@ import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
 import type { Flavour } from "../lab/contract/labs.ts";
 import { clientUrlOf, CONFIG_FILE, etcdConfig, etcdUnit, type MemberPlan, PROFILE_FILE, profile } from "./member/member-files.ts";
 import { PKI } from "./member/lab-pki.ts";
-import { ROOT_ACCOUNTS } from "./shell/commands/accounts.ts";
+import { FIRST_ACCOUNTS } from "./shell/accounts.ts";
 import { replaceFile } from "../ground/platform/node/replace-file.ts";
 import { CONFIG_PATH, DEFAULT_CONFIG } from "../programs/openssl/config.ts";
+import { chmodSync, existsSync, mkdirSync } from "../ground/platform/rights/fs.ts";
 
 export const UNIT_FOLDER = "/etc/systemd/system";
 const ETCD_UNIT = `${UNIT_FOLDER}/etcd.service`;
 
-const CRON_UNIT = "/usr/lib/systemd/system/cron.service";
+const CONTAINERD = `[Unit]
+Description=containerd container runtime
+Documentation=https://containerd.io
+
+[Service]
+ExecStart=/usr/bin/containerd
+Restart=always
+RestartSec=5
+
+[Install]
+WantedBy=multi-user.target
+`;
+
 const CRON = `[Unit]
 Description=Regular background program processing daemon
 Documentation=man:cron(8)
@@ -50,16 +62,15 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
   const programs = ["etcd", "etcdctl", "etcdutl"];
   // "download, extract, run": the tools lie ready where a shell begins
   for (const program of programs) write(tree, `/root/${program}`, programFile(program), 0o755);
-  const newHost = !existsSync(tree.real(CRON_UNIT));
-  write(tree, CRON_UNIT, CRON);
-  if (newHost) new UnitFolder(tree).enable("cron.service", CRON_UNIT, ["multi-user.target"]);
+  installUnit(tree, "cron.service", CRON);
   write(tree, "/etc/hostname", `${member.own.host}\n`);
-  for (const [name, text] of Object.entries(ROOT_ACCOUNTS)) write(tree, `/etc/${name}`, text);
+  for (const [name, text] of Object.entries(FIRST_ACCOUNTS)) write(tree, `/etc/${name}`, text);
   write(tree, "/etc/os-release", 'PRETTY_NAME="Quorum Lab host"\nNAME="Quorum Lab"\nID=quorum-lab\nHOME_URL="https://etcd.io/"\n');
   write(tree, "/etc/hosts", ["127.0.0.1\tlocalhost", ...all.map((host) => `${host.address}\t${host.host}`)].join("\n") + "\n");
   write(tree, CONFIG_PATH, DEFAULT_CONFIG);
   if (plan.flavour === "kubeadm") {
     furnishKubelet(tree);
+    installUnit(tree, "containerd.service", CONTAINERD);
     for (const program of programs) write(tree, `/usr/local/bin/${program}`, programFile(program), 0o755);
   }
   // kubeadm's hosts run pods of a kubelet, no units of these
@@ -73,9 +84,19 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
   if (exports !== undefined) write(tree, PROFILE_FILE, exports);
 }
 
+/** As a package does: it is enabled when it is new. */
+function installUnit(tree: HostTree, name: string, text: string): void {
+  const file = `/usr/lib/systemd/system/${name}`;
+  if (existsSync(tree.real(file))) return;
+  write(tree, file, text);
+  new UnitFolder(tree).enable(name, file, ["multi-user.target"]);
+}
+
 function write(tree: HostTree, name: string, text: string, mode = 0o644): void {
   const path = tree.real(name);
   if (existsSync(path)) return;
   mkdirSync(dirname(path), { recursive: true });
   replaceFile(path, text, mode);
+  // whatever this machine's umask is
+  chmodSync(path, mode);
 }

@@ -33,9 +33,13 @@ import type { ApiserverService } from "./apiserver/apiserver-service.ts";
 import { reasonIn } from "./log-lines.ts";
 import type { SpawnMember } from "./member/member-process.ts";
 import { ServiceManager } from "./units/service-manager.ts";
-import type { RunningService, ServiceEnd } from "./units/service-runner.ts";
+import { type RunningService, type ServiceEnd, type StartedAs } from "./units/service-runner.ts";
 import { UnitFileError } from "./units/unit-file.ts";
 import { TlsError } from "../ground/tls/tls-info.ts";
+import { asUser, currentUser, ROOT } from "../ground/platform/rights/user.ts";
+import type { Owners } from "../ground/platform/rights/owners.ts";
+import { openOwners } from "./files/host-owners.ts";
+import { PretendedProcess } from "./kubelet/pretended-process.ts";
 
 export interface LabHostOptions {
   /** the lab's folder */
@@ -94,6 +98,8 @@ export class LabHostMachine implements ShellHost {
   private clusterId = "";
   private raft: RaftView | null = null;
   private command = "";
+  private user = ROOT;
+  private readonly owners: Owners;
   private settings: ReadonlyMap<string, string> = new Map();
   private way: ClientAccess;
   /** the member has told something on its channel */
@@ -111,6 +117,7 @@ export class LabHostMachine implements ShellHost {
     const root = join(folder, "hosts", own.host);
     mkdirSync(root, { recursive: true });
     this.files = new HostTree(root);
+    this.owners = openOwners(this.files, join(folder, "owners", `${own.host}.jsonl`));
     const isOld = retireWatcherUnit(this.files);
     furnishHost(this.files, options.plan);
     if (options.isNew) options.pki.etcd(this.files, own);
@@ -124,7 +131,7 @@ export class LabHostMachine implements ShellHost {
       tree: this.files,
       journal: this.journal,
       clock,
-      startProgram: (command, environment, cwd, log, user) => this.startProgram(command, environment, cwd, log, user),
+      startProgram: (command, environment, cwd, log, how) => this.startProgram(command, environment, cwd, log, how),
       hostName: own.host,
       onChange: () => options.onChange(),
     });
@@ -240,7 +247,7 @@ export class LabHostMachine implements ShellHost {
     if (this.etcd?.pid === undefined) return others;
     const state = this.state === "paused" ? "T" : "Sl";
     const { clientPort, peerPort } = this.options.own;
-    return [{ pid: this.etcd.pid, ports: [clientPort, peerPort], user: "root", state, startedAt: this.startedAt, command: this.command }, ...others];
+    return [{ pid: this.etcd.pid, ports: [clientPort, peerPort], user: this.user.name, state, startedAt: this.startedAt, command: this.command }, ...others];
   }
 
   dataDirectory(): string {
@@ -259,11 +266,16 @@ export class LabHostMachine implements ShellHost {
   runEtcd(io: ProgramIo): Promise<number> {
     const env: Record<string, string> = {};
     for (const [name, value] of Object.entries(io.env)) if (name.startsWith("ETCD_") && value !== undefined) env[name] = value;
-    return this.inForeground("etcd", io, (onOutput) => this.startEtcd(["etcd", ...io.argv], env, io.cwd, onOutput));
+    const user = currentUser();
+    return this.inForeground("etcd", io, (onOutput) => this.startEtcd(["etcd", ...io.argv], env, io.cwd, onOutput, this.files, user));
   }
 
   runApiserver(io: ProgramIo): Promise<number> {
     return this.inForeground("kube-apiserver", io, (onOutput) => this.startApiserver(["kube-apiserver", ...io.argv], {}, io.cwd, onOutput));
+  }
+
+  notifyReady({ env }: ProgramIo): void {
+    asUser(ROOT, () => this.scripts.notify(Number(env["SYSTEMD_EXEC_PID"])));
   }
 
   private async inForeground(
@@ -271,7 +283,8 @@ export class LabHostMachine implements ShellHost {
     io: ProgramIo,
     start: (onOutput: (data: Buffer, stream: "out" | "err") => void) => RunningService,
   ): Promise<number> {
-    const running = start((data, stream) => (stream === "out" ? io.stdout : io.stderr).write(this.files.shownText(data.toString("utf8"))));
+    const running = asUser(ROOT, () => start((data, stream) => (stream === "out" ? io.stdout : io.stderr).write(this.files.shownText(data.toString("utf8")))));
+    void running.ready.then(() => this.notifyReady(io));
     const onAbort = (): void => {
       if (io.signal.reason === "SIGINT") running.signal("SIGINT");
       running.stop(5000);
@@ -313,6 +326,7 @@ export class LabHostMachine implements ShellHost {
     await this.endPrograms(graceMs);
     this.journal.close();
     this.memberLog.close();
+    this.owners.close();
   }
 
   /** Those that a shell started are no unit's. */
@@ -406,21 +420,24 @@ export class LabHostMachine implements ShellHost {
     environment: Readonly<Record<string, string>>,
     cwd: string,
     log: (text: string) => void,
-    user = "root",
+    how: StartedAs,
   ): RunningService | undefined {
     const path = command[0] ?? "";
     // the programs of /usr/bin are part of every host; elsewhere they are files, which may be gone
     if (path.startsWith("/") && !path.startsWith("/usr/bin/") && PROGRAM_FILES.test(path) && !existsSync(this.files.real(path))) return undefined;
     switch (path.split("/").at(-1)) {
       case "etcd":
-        return this.startEtcd(command, environment, cwd, toJournal(log));
+        return this.startEtcd(command, environment, cwd, toJournal(log), this.files, how.user);
       case "kube-apiserver":
         return this.startApiserver(command, environment, cwd, toJournal(log));
+      case "containerd":
+        // containers outlive it, as they outlive the real one
+        return this.kubeadm && this.scripts.run(command, [], (pid) => new PretendedProcess(pid));
       case "kubelet":
         if (this.kubeadm === undefined) return undefined;
         return this.scripts.run(command, [KUBELET_PORT], (pid) => this.kubeadm!.startKubelet(command, pid, log));
       default:
-        return this.scripts.start(command, environment, cwd, log, user);
+        return this.scripts.start(command, environment, cwd, log, how);
     }
   }
 
@@ -454,6 +471,7 @@ export class LabHostMachine implements ShellHost {
     cwd: string,
     onOutput: (data: Buffer, stream: "out" | "err") => void,
     tree: HostFiles = this.files,
+    user = ROOT,
   ): RunningService {
     const { options } = this;
     const args = command.slice(1);
@@ -470,6 +488,7 @@ export class LabHostMachine implements ShellHost {
     if (first) {
       this.failure = "";
       this.told = false;
+      this.user = user;
       this.settings = this.settingsFor(command, environment, cwd, tree);
       this.way = accessOf(options.own, this.settings, this.files);
     }
@@ -480,6 +499,7 @@ export class LabHostMachine implements ShellHost {
       environment: { ...environment, ...actedVersion(command[0] ?? "", this.files) },
       cwd,
       tree,
+      user,
       addresses: options.addresses,
       isHealthy: (timeoutMs) => this.isHealthy(timeoutMs),
       configCopy: join(options.folder, "run", `${this.name}.etcd.conf.yml`),

@@ -128,7 +128,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
 const moveOf = ({ addresses, moving = [] }: LabFile, now: readonly HostAddress[]): AddressMove => new AddressMove([...addresses, ...moving], now);
 
 /** What a lab's first opening makes in its folder. */
-const MADE = ["hosts", "pki", "journal"];
+const MADE = ["hosts", "pki", "journal", "owners"];
 
 /** A first opening that was cut off has left half a lab, with addresses that others may have by now. What was there before it stays. */
 function beginAnew(folder: string, file: LabFile): void {

@@ -39,7 +39,7 @@ beforeEach(() => {
     clock,
     hostName: "m1",
     onChange: () => undefined,
-    startProgram: (command, environment, cwd, log, user) => scripts.start(command, environment, cwd, log, user ?? "root"),
+    startProgram: (command, environment, cwd, log, how) => scripts.start(command, environment, cwd, log, how),
   });
 });
 afterEach(async () => {
@@ -99,11 +99,12 @@ describe("a script as a service", () => {
     expect(read("/root/log")).toBe("1\n2\n3\n4\n");
   });
   it("runs on until it is stopped, and is a process meanwhile", async () => {
-    unit("loop.service", "[Service]\nUser=etcd\nExecStart=/bin/sh -c 'while true; do echo x > /root/beat; sleep 1000; done'\n");
+    file("/etc/passwd", "etcd:x:998:998::/:/bin/sh\n");
+    unit("loop.service", "[Service]\nUser=etcd\nExecStart=/bin/sh -c 'while true; do echo x > /tmp/beat; sleep 1000; done'\n");
     manager.reload();
     await manager.start("loop");
-    await until(() => read("/root/beat") !== "");
-    expect(scripts.processes()).toMatchObject([{ user: "etcd", command: "/bin/sh -c while true; do echo x > /root/beat; sleep 1000; done" }]);
+    await until(() => read("/tmp/beat") !== "");
+    expect(scripts.processes()).toMatchObject([{ user: "etcd", command: "/bin/sh -c while true; do echo x > /tmp/beat; sleep 1000; done" }]);
     await manager.stop("loop");
     expect(manager.status("loop").activity).toBe("inactive");
   });

@@ -64,7 +64,7 @@ export class PagesLab {
   }
 
   /** In the one shell that a reader has open on that host, so that variables and jobs stay. */
-  private async run(host: string, lines: string): Promise<{ readonly out: string; readonly err: string }> {
+  async run(host: string, lines: string): Promise<{ readonly out: string; readonly err: string }> {
     let shell = this.shells.get(host);
     if (shell === undefined) {
       const holder = { terminal: new CapturingTerminal() };

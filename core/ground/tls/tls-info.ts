@@ -3,9 +3,9 @@
  * again for each handshake, so that a renewed certificate counts without a restart. Error texts are Go's.
  */
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
 import type { SecureContextOptions, SecureVersion } from "node:tls";
 import { cipherList } from "./cipher-suites.ts";
+import { readFileSync } from "../platform/rights/fs.ts";
 
 /** TLS cannot be set up with this; the message is Go's or etcd's. */
 export class TlsError extends Error {

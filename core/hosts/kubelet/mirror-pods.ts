@@ -12,6 +12,8 @@ import type { Klog } from "./klog.ts";
 import { nodeStatus } from "./node-status.ts";
 import { type PodStatuses, timeText } from "./pod-status.ts";
 import type { PodEvent, PodWorker } from "./pod-worker.ts";
+import { clusterConfiguration } from "../shell/commands/kubeadm/defaults.ts";
+import { APISERVER_IMAGE, imageNamed } from "./images.ts";
 
 type Json = Record<string, unknown>;
 interface Found {
@@ -236,6 +238,7 @@ export class MirrorPods {
         { metadata: { annotations: { [HOST_KUBELET]: "runs this node's static pods; all other pods are pretended" } } },
         "application/merge-patch+json",
       );
+      await this.markControlPlane();
     }
     this.nodeUid = found.metadata.uid;
     const now = clock.now();
@@ -252,7 +255,7 @@ export class MirrorPods {
       await client.call("POST", leases, lease);
   }
 
-  /** What `kubeadm init` does as admin (its phase mark-control-plane): a kubelet may not give its node a role (admission plugin NodeRestriction). */
+  /** What `kubeadm init` does as admin (phases mark-control-plane, upload-config): a kubelet may not give its node a role (admission plugin NodeRestriction). */
   private async markControlPlane(): Promise<void> {
     const { tree, book, node, log } = this.options;
     let admin: ApiClient | undefined;
@@ -264,8 +267,17 @@ export class MirrorPods {
         { metadata: { labels: { "node-role.kubernetes.io/control-plane": "" } } },
         "application/merge-patch+json",
       );
+      const data = { ClusterConfiguration: clusterConfiguration(imageNamed(APISERVER_IMAGE).tag) };
+      await admin.call("POST", "/api/v1/namespaces/kube-system/configmaps", {
+        apiVersion: "v1",
+        kind: "ConfigMap",
+        metadata: { name: "kubeadm-config" },
+        data,
+      });
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
+      // another node has uploaded it
+      if (error.status === 409) return;
       log.error("kubelet_node_status.go:107", "Unable to mark the node as control-plane", error.message, { node });
     } finally {
       admin?.close();

@@ -2,12 +2,11 @@
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 
 export class PretendedProcess implements RunningService {
-  readonly pid = undefined;
   readonly ready = Promise.resolve();
   readonly ended: Promise<ServiceEnd>;
   private finish!: (end: ServiceEnd) => void;
 
-  constructor() {
+  constructor(readonly pid: number | undefined = undefined) {
     this.ended = new Promise((resolve) => (this.finish = resolve));
   }
 

@@ -6,6 +6,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { parse } from "yaml";
 import type { HostFiles } from "../shell/world.ts";
+import { accessSync, constants } from "../../ground/platform/rights/fs.ts";
 
 /** Flags of etcd whose value is a path. */
 const PATH_FLAGS = new Set([
@@ -100,6 +101,7 @@ function realConfig(value: string, tree: HostFiles, cwd: string, copy: string): 
   const source = tree.real(value, cwd);
   let text: string;
   try {
+    accessSync(source, constants.R_OK);
     text = readFileSync(source, "utf8");
   } catch {
     return source;

@@ -6,6 +6,8 @@ import type { HostFiles } from "../shell/world.ts";
 import { LineCutter } from "../units/lines.ts";
 import { cleanEnvironment, endProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
+import { asUser, type User } from "../../ground/platform/rights/user.ts";
+import { Owners } from "../../ground/platform/rights/owners.ts";
 
 export interface EtcdStart {
   /** as it was called: /usr/local/bin/etcd */
@@ -17,6 +19,7 @@ export interface EtcdStart {
   readonly cwd: string;
   /** the host's files, or those that a container sees */
   readonly tree: HostFiles;
+  readonly user: User;
   readonly addresses: HostAddresses;
   /** the member answers its clients, however they are let in */
   readonly isHealthy: (timeoutMs: number) => Promise<boolean>;
@@ -41,11 +44,16 @@ export class EtcdService implements RunningService {
   private overdue = false;
 
   constructor(private readonly start: EtcdStart) {
-    const command = realCommand(start.args, start.environment, start.tree, start.cwd, start.configCopy);
+    const command = asUser(start.user, () => realCommand(start.args, start.environment, start.tree, start.cwd, start.configCopy));
     this.process = start.spawnMember({
       program: start.program,
       args: command.args,
-      env: { ...cleanEnvironment(), ...command.env, [HOST_ADDRESSES]: JSON.stringify(start.addresses) },
+      env: {
+        ...cleanEnvironment(),
+        ...command.env,
+        ...Owners.around(start.tree.root)?.environment(start.user),
+        [HOST_ADDRESSES]: JSON.stringify(start.addresses),
+      },
       cwd: start.tree.real(start.cwd),
     });
     // its log names the program and the file as whoever started it does

@@ -2,12 +2,12 @@
  * A host's file tree as the shell library sees it: the real folder, with the small programs under /usr/bin (they are no
  * files anywhere) and a /dev of its own laid over it.
  */
-import { type IFileSystem, InMemoryFs, MountableFs, ReadWriteFs } from "just-bash";
+import { type FsStat, type IFileSystem, InMemoryFs, MountableFs, ReadWriteFs } from "just-bash";
 import { randomBytes } from "node:crypto";
-import { statSync } from "node:fs";
 import { readlink } from "node:fs/promises";
 import { join, posix } from "node:path";
 import type { HostFiles } from "./world.ts";
+import { accessSync, appendFileSync, constants, lstatSync, readdirSync, rmSync, type Stats, statSync } from "../../ground/platform/rights/fs.ts";
 
 /** A snapshot of a big lab passes through `md5sum` and `cp`; more does not fit into one string. */
 const FILE_BYTES_MAX = 400 * 1024 * 1024;
@@ -19,11 +19,12 @@ function folderOf(names: readonly string[]): IFileSystem {
   return new InMemoryFs(Object.fromEntries(names.map((name) => [`/${name}`, { content: `#!lab ${name}\n`, mode: 0o755 }])));
 }
 
-/** A folder of the machine, with all that can be done to files. The library would make the folders that a new file's path lacks. */
+/** A folder of the machine, with all that can be done to files. The library knows of no rights, and would make the folders that a new file's path lacks. */
 class RealFolder extends ReadWriteFs {
   constructor(
     private readonly folder: string,
     private readonly files: HostFiles,
+    private readonly mountPoint = "",
   ) {
     super({ root: folder, maxFileReadSize: FILE_BYTES_MAX, maxCopyOnWriteSize: 0, allowSymlinks: true });
   }
@@ -32,17 +33,41 @@ class RealFolder extends ReadWriteFs {
     const target = await readlink(join(this.folder, path));
     return target.startsWith("/") ? this.files.shown(target) : target;
   }
+  override async stat(path: string): Promise<FsStat> {
+    return described(statSync(this.real(path)));
+  }
+  override async lstat(path: string): Promise<FsStat> {
+    return described(lstatSync(this.own(path)));
+  }
+  override async readdir(path: string): Promise<string[]> {
+    return readdirSync(this.real(path)).sort();
+  }
+  override async readFileBuffer(path: string): Promise<Uint8Array> {
+    accessSync(this.real(path), constants.R_OK);
+    return super.readFileBuffer(path);
+  }
+  override async rm(path: string, options?: Parameters<ReadWriteFs["rm"]>[1]): Promise<void> {
+    rmSync(this.own(path), options);
+  }
   override async writeFile(...args: Parameters<ReadWriteFs["writeFile"]>): Promise<void> {
-    await this.needFolderOf(args[0]);
+    appendFileSync(this.real(args[0]), "");
     return super.writeFile(...args);
   }
   override async appendFile(...args: Parameters<ReadWriteFs["appendFile"]>): Promise<void> {
-    await this.needFolderOf(args[0]);
+    appendFileSync(this.real(args[0]), "");
     return super.appendFile(...args);
   }
-  private async needFolderOf(path: string): Promise<void> {
-    if (!(await this.exists(posix.dirname(path)))) throw new Error(`ENOENT: no such file or directory, open '${path}'`);
+  private real(path: string): string {
+    return this.files.real(this.mountPoint + path);
   }
+  private own(path: string): string {
+    return join(this.real(posix.dirname(path)), posix.basename(path));
+  }
+}
+
+function described(stats: Stats): FsStat {
+  const { mode, size, mtime, dev, ino } = stats;
+  return { isFile: stats.isFile(), isDirectory: stats.isDirectory(), isSymbolicLink: stats.isSymbolicLink(), mode, size, mtime, dev, ino };
 }
 
 /** Endless files, of which each reader gets a piece that is long enough for what one does with them: `head -c 32 /dev/urandom`. */
@@ -66,7 +91,7 @@ export function hostFileSystem(files: HostFiles, programNames: readonly string[]
     mounts: [
       ...(files.mounts ?? [])
         .filter((one) => statSync(one.real, { throwIfNoEntry: false })?.isDirectory())
-        .map((one) => ({ mountPoint: one.path, filesystem: new RealFolder(one.real, files) })),
+        .map((one) => ({ mountPoint: one.path, filesystem: new RealFolder(one.real, files, one.path) })),
       ...PROGRAM_FOLDERS.map((mountPoint) => ({ mountPoint, filesystem: programs })),
       { mountPoint: "/dev", filesystem: devices },
     ],

@@ -2,7 +2,6 @@
  * One user's shell in a lab: a stack of hosts (`ssh m2` goes deeper, `exit` comes back), the remarks, history, jobs.
  * Terminal and script runner both feed it whole commands.
  */
-import { existsSync, readdirSync, statSync } from "node:fs";
 import type { IFileSystem } from "just-bash";
 import type { Program } from "../../programs/program.ts";
 import { ownCommands } from "./commands/index.ts";
@@ -18,6 +17,9 @@ import { LabRemarks } from "./remarks/lab-remarks.ts";
 import { nearestTo } from "./remarks/nearest-command.ts";
 import type { ShellTerminal } from "./terminal.ts";
 import type { ShellHost, ShellWorld } from "./world.ts";
+import { existsSync, readdirSync, statSync } from "../../ground/platform/rights/fs.ts";
+import { ROOT, type User } from "../../ground/platform/rights/user.ts";
+import { userVariables } from "./accounts.ts";
 
 export interface ShellSessionOptions {
   readonly world: ShellWorld;
@@ -29,12 +31,13 @@ export interface ShellSessionOptions {
   /** what runs here is part of a command line that is told of elsewhere */
   readonly inner?: boolean;
   /** a service or a cron job: no login shell, with this folder and environment in place of a user's */
-  readonly service?: { readonly cwd: string; readonly environment: Readonly<Record<string, string>> };
+  readonly service?: { readonly cwd: string; readonly user: User; readonly environment: Readonly<Record<string, string>> };
 }
 
 /** One host on the stack. */
 interface Frame {
   readonly host: ShellHost;
+  readonly user: User;
   readonly shell: TypedShell;
   readonly processes: Processes;
   readonly remarks: LabRemarks;
@@ -42,16 +45,14 @@ interface Frame {
   loggedIn: boolean;
 }
 
-const HOME = "/root";
 const PROFILE_FOLDER = "/etc/profile.d";
-const BASHRC = `${HOME}/.bashrc`;
 
 export class ShellSession {
   private readonly frames: Frame[] = [];
   private lastStatus = 0;
 
   constructor(private readonly options: ShellSessionOptions) {
-    this.push(options.host);
+    this.push(options.host, options.service?.user);
   }
 
   get ended(): boolean {
@@ -74,8 +75,9 @@ export class ShellSession {
 
   prompt(): string {
     const cwd = this.state?.cwd ?? "/";
-    const shown = cwd === HOME ? "~" : cwd.startsWith(`${HOME}/`) ? `~${cwd.slice(HOME.length)}` : cwd;
-    return `root@${this.host.name}:${shown}# `;
+    const { name, home, uid } = this.frames.at(-1)?.user ?? ROOT;
+    const shown = cwd === home ? "~" : cwd.startsWith(`${home}/`) ? `~${cwd.slice(home.length)}` : cwd;
+    return `${name}@${this.host.name}:${shown}${uid === 0 ? "#" : "$"} `;
   }
 
   /** Runs one whole command; gives its exit code. `signal` aborts with reason "SIGINT" or "SIGTERM". */
@@ -141,8 +143,8 @@ export class ShellSession {
     return { host: this.options.host } as Frame;
   }
 
-  private push(host: ShellHost): void {
-    this.frames.push(makeFrame(this.options, host, this.options.terminal, (next) => this.push(next)));
+  private push(host: ShellHost, user = ROOT): void {
+    this.frames.push(makeFrame(this.options, host, user, (...next) => this.push(...next)));
   }
 }
 
@@ -159,10 +161,7 @@ function fileSystemOf(host: ShellHost, world: ShellWorld): IFileSystem {
 
 function homeEnvironment(host: ShellHost, world: ShellWorld): Record<string, string> {
   return {
-    HOME,
     PATH: "/usr/bin:/bin:/usr/local/bin",
-    USER: "root",
-    LOGNAME: "root",
     SHELL: "/bin/bash",
     TERM: "xterm-256color",
     LANG: "C.UTF-8",
@@ -181,8 +180,8 @@ function documentationNames(host: ShellHost, world: ShellWorld): Record<string, 
   return { ENDPOINT: host.clientUrl, PRIVATE_IP: host.address, ...master, ...Object.fromEntries(numbered) };
 }
 
-function makeFrame(options: ShellSessionOptions, host: ShellHost, terminal: ShellTerminal, enter: (host: ShellHost) => void): Frame {
-  const { service, world, interactive } = options;
+function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, enter: ShellControl["enter"]): Frame {
+  const { service, world, interactive, terminal } = options;
   const processes = new Processes();
   const files = fileSystemOf(host, world);
   const control: ShellControl = {
@@ -216,27 +215,29 @@ function makeFrame(options: ShellSessionOptions, host: ShellHost, terminal: Shel
     interactive,
     programs,
     processes,
-    cwd: service?.cwd ?? HOME,
-    environment: service?.environment ?? homeEnvironment(host, world),
+    user,
+    cwd: service?.cwd ?? (user === ROOT || existsSync(host.files.real(user.home)) ? user.home : "/"),
+    environment: service?.environment ?? { ...userVariables(user), ...homeEnvironment(host, world) },
     onUnknown: (name) => {
       const nearest = interactive ? nearestTo(name, control.commandNames()) : undefined;
       if (nearest !== undefined) control.remark(nearest);
     },
     reader: (state) => (remarks = new LabRemarks(control, state)),
   });
-  return { host, shell, processes, remarks: remarks!, loggedIn: service !== undefined };
+  return { host, user, shell, processes, remarks: remarks!, loggedIn: service !== undefined };
 }
 
 /** /etc/profile.d and ~/.bashrc, where the host has them. Every shell of a lab is a login shell, also the one that runs a single command. */
 async function logIn(frame: Frame, signal: AbortSignal): Promise<void> {
   frame.loggedIn = true;
-  const files = profileFiles(frame.host);
+  const files = profileFiles(frame);
   if (files.length === 0) return;
   await frame.shell.run(files.map((file) => `. ${quote(file)}`).join("\n"), signal);
   if (!frame.shell.state.ended) frame.shell.state.status = 0;
 }
 
-function profileFiles({ files }: ShellHost): string[] {
+function profileFiles({ host: { files }, user }: Frame): string[] {
+  const bashrc = `${user.home}/.bashrc`;
   const folder = files.real(PROFILE_FOLDER);
   const names =
     statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true
@@ -244,7 +245,7 @@ function profileFiles({ files }: ShellHost): string[] {
           .filter((name) => name.endsWith(".sh"))
           .sort()
       : [];
-  return [...names.map((name) => `${PROFILE_FOLDER}/${name}`), ...(existsSync(files.real(BASHRC)) ? [BASHRC] : [])];
+  return [...names.map((name) => `${PROFILE_FOLDER}/${name}`), ...(existsSync(files.real(bashrc)) ? [bashrc] : [])];
 }
 
 async function runOnHost(options: ShellSessionOptions, host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number> {

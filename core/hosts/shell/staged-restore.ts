@@ -2,12 +2,12 @@
  * `snapshot restore` restores one member. Texts that show it for m1 mean the cluster: the lab does the same for the other
  * hosts, and when etcd is started next, it puts the restored folders in place on all of them and keeps the old ones.
  */
-import { existsSync, renameSync } from "node:fs";
 import type { ProgramIo } from "../../programs/program.ts";
 import type { ShellControl } from "./commands/command.ts";
 import type { RestoreCommand } from "./remarks/correction.ts";
 import { whenReady } from "./static-pods.ts";
 import type { ShellHost } from "./world.ts";
+import { existsSync, renameSync } from "../../ground/platform/rights/fs.ts";
 
 /** Does on the other hosts what `restore` has just done on this one. */
 export async function stageRestore(shell: ShellControl, cwd: string, restore: RestoreCommand): Promise<void> {

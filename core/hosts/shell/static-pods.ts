@@ -1,6 +1,6 @@
 /** Stops and starts what a kubelet runs from a manifest, as people do it: the file is moved out of the folder, and back. */
-import { existsSync, renameSync } from "node:fs";
 import type { ShellHost } from "./world.ts";
+import { existsSync, renameSync } from "../../ground/platform/rights/fs.ts";
 
 const FOLDER = "/etc/kubernetes/manifests";
 const PARK = "/etc/kubernetes";

@@ -178,7 +178,7 @@ export class TerminalSession {
     this.raw(PASTE_ON);
     const prompt = this.session.prompt();
     // in colours, as on Ubuntu: what was typed is found again between long answers
-    this.editor.begin(prompt, prompt.replace(/^([^:]+):(.*)(?=# $)/, "\x1b[32m$1\x1b[0m:\x1b[34m$2\x1b[0m"));
+    this.editor.begin(prompt, prompt.replace(/^([^:]+):(.*)(?=[#$] $)/, "\x1b[32m$1\x1b[0m:\x1b[34m$2\x1b[0m"));
     this.atLineStart = false;
   }
 

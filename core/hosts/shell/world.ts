@@ -61,6 +61,8 @@ export interface ShellHost {
   runEtcd(io: ProgramIo): Promise<number>;
   /** the same for `kube-apiserver` */
   runApiserver(io: ProgramIo): Promise<number>;
+  /** sd_notify(3): the unit in which this program runs is ready */
+  notifyReady?(io: ProgramIo): void;
   processes(): readonly ProcessRow[];
   /** false when this host has no such process */
   signal(pid: number, signal: NodeJS.Signals): boolean;

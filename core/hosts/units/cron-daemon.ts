@@ -8,6 +8,8 @@ import { nextTime } from "../../ground/schedule/calendar.ts";
 import { CrontabError, type CronJob, parseCrontab } from "../../ground/schedule/crontab.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "./service-runner.ts";
+import type { User } from "../../ground/platform/rights/user.ts";
+import { Accounts } from "../shell/accounts.ts";
 
 export interface CronPlace {
   readonly tree: HostTree;
@@ -16,7 +18,7 @@ export interface CronPlace {
   readonly hostName: string;
   readonly log: (text: string) => void;
   /** runs a line of shell */
-  readonly run: (line: string, environment: Readonly<Record<string, string>>, user: string, log: (text: string) => void) => RunningService;
+  readonly run: (line: string, environment: Readonly<Record<string, string>>, user: User, log: (text: string) => void) => RunningService;
 }
 
 const SPOOL = "/var/spool/cron/crontabs";
@@ -75,7 +77,7 @@ export class CronDaemon implements RunningService {
     const real = this.place.tree.real(folder);
     // cron leaves out names with dots: backups of editors and packages
     const names = existsSync(real) ? readdirSync(real).filter((name) => /^[A-Za-z0-9_-]+$/.test(name)) : [];
-    return names.flatMap((name) => this.inFile(`${folder}/${name}`, withUser));
+    return names.flatMap((name) => this.inFile(`${folder}/${name}`, withUser).map((job) => (withUser ? job : { ...job, user: name })));
   }
 
   private inFile(file: string, withUser: boolean): CronJob[] {
@@ -97,11 +99,13 @@ export class CronDaemon implements RunningService {
       this.place.log(`(${job.user}) ERROR (more than ${JOBS_MAX} jobs run already) ${job.command}`);
       return;
     }
+    const user = new Accounts(this.place.tree).login(job.user);
+    if (user === undefined) return this.place.log(`(${job.user}) ORPHAN (no passwd entry)`);
     this.place.log(`(${job.user}) CMD (${job.command})`);
     const output: string[] = [];
     const line = job.input === "" ? job.command : `${job.command} <<'__CRON_INPUT__'\n${job.input}__CRON_INPUT__`;
-    const environment = { PATH: "/usr/bin:/bin", SHELL: "/bin/sh", HOME: "/root", LOGNAME: job.user, ...job.environment };
-    const running = this.place.run(line, environment, job.user, (text) => output.push(text));
+    const environment = { PATH: "/usr/bin:/bin", SHELL: "/bin/sh", ...job.environment };
+    const running = this.place.run(line, environment, user, (text) => output.push(text));
     this.running.add(running);
     void running.ended.then(() => {
       this.running.delete(running);

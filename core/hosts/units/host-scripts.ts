@@ -4,7 +4,7 @@ import type { ProcessRow, ShellHost, ShellWorld } from "../shell/world.ts";
 import { CronDaemon } from "./cron-daemon.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { ScriptService } from "./script-service.ts";
-import type { RunningService } from "./service-runner.ts";
+import { type RunningService, type StartedAs } from "./service-runner.ts";
 
 const FIRST_PID = 600;
 const PIDS = 30_000;
@@ -27,9 +27,9 @@ export class HostScripts {
 
   constructor(private readonly options: HostScriptsOptions) {}
 
-  start(command: readonly string[], environment: Readonly<Record<string, string>>, cwd: string, log: (text: string) => void, user: string): RunningService {
+  start(command: readonly string[], environment: Readonly<Record<string, string>>, cwd: string, log: (text: string) => void, how: StartedAs): RunningService {
     if (/(^|\/)crond?$/.test(command[0] ?? "")) return this.cron(command, log);
-    return this.script(command, command.join(" "), environment, cwd, log, user);
+    return this.script(command, command.join(" "), environment, cwd, log, how);
   }
 
   /** A service of another kind, which is given its process id. */
@@ -46,16 +46,21 @@ export class HostScripts {
     return this.rows.get(pid)?.service.signal(signal);
   }
 
+  notify(pid: number): void {
+    const service = this.rows.get(pid)?.service;
+    if (service instanceof ScriptService) service.sayReady();
+  }
+
   private script(
     command: readonly string[] | string,
     shown: string,
     environment: Readonly<Record<string, string>>,
     cwd: string,
     log: (text: string) => void,
-    user: string,
+    how: StartedAs,
   ): RunningService {
     const { host, world } = this.options;
-    return this.adopt(new ScriptService({ world: world(), host, command, environment, cwd, user, pid: this.pid(), log }), shown, user);
+    return this.adopt(new ScriptService({ world: world(), host, command, environment, cwd, ...how, pid: this.pid(), log }), shown, how.user.name);
   }
 
   private cron(command: readonly string[], log: (text: string) => void): RunningService {
@@ -66,7 +71,7 @@ export class HostScripts {
       pid: this.pid(),
       hostName: host.name,
       log,
-      run: (line, environment, user, ownLog) => this.script(line, `/bin/sh -c ${line}`, environment, "/root", ownLog, user),
+      run: (line, environment, user, ownLog) => this.script(line, `/bin/sh -c ${line}`, environment, user.home, ownLog, { user }),
     });
     return this.adopt(daemon, command.join(" "), "root");
   }

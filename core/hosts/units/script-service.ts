@@ -7,16 +7,16 @@ import { ShellSession } from "../shell/shell-session.ts";
 import { noInput, type ShellTerminal } from "../shell/terminal.ts";
 import type { ShellHost, ShellWorld } from "../shell/world.ts";
 import { LineCutter } from "./lines.ts";
-import type { RunningService, ServiceEnd } from "./service-runner.ts";
+import { type RunningService, type ServiceEnd, type StartedAs } from "./service-runner.ts";
+import { userVariables } from "../shell/accounts.ts";
 
-export interface ScriptStart {
+export interface ScriptStart extends StartedAs {
   readonly world: ShellWorld;
   readonly host: ShellHost;
   /** a command's words, or a whole line of shell */
   readonly command: readonly string[] | string;
   readonly environment: Readonly<Record<string, string>>;
   readonly cwd: string;
-  readonly user: string;
   readonly pid: number;
   readonly log: (line: string) => void;
 }
@@ -25,9 +25,6 @@ export interface ScriptStart {
 const ENVIRONMENT = {
   LANG: "C.UTF-8",
   PATH: "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-  HOME: "/root",
-  LOGNAME: "root",
-  USER: "root",
   SHELL: "/bin/sh",
 } as const;
 const ENDING: readonly NodeJS.Signals[] = ["SIGTERM", "SIGINT", "SIGKILL", "SIGHUP", "SIGQUIT", "SIGABRT"];
@@ -36,6 +33,7 @@ export class ScriptService implements RunningService {
   readonly pid: number;
   readonly ready: Promise<void>;
   readonly ended: Promise<ServiceEnd>;
+  sayReady!: () => void;
   private readonly abort = new AbortController();
   private readonly session: ShellSession;
   private killedBy: NodeJS.Signals | undefined;
@@ -43,7 +41,8 @@ export class ScriptService implements RunningService {
 
   constructor(private readonly start: ScriptStart) {
     this.pid = start.pid;
-    const { world, host, environment, cwd } = start;
+    const { world, host, environment, cwd, user } = start;
+    const notifying = start.notifies === true && { NOTIFY_SOCKET: "/run/systemd/notify", SYSTEMD_EXEC_PID: String(start.pid) };
     const cutter = new LineCutter(start.log);
     const take = (data: Buffer | string): void => cutter.add(typeof data === "string" ? Buffer.from(data) : data);
     const terminal: ShellTerminal = { isTerminal: false, columns: 80, input: noInput, out: take, err: take };
@@ -53,12 +52,11 @@ export class ScriptService implements RunningService {
       terminal,
       interactive: false,
       inner: true,
-      service: { cwd, environment: { ...ENVIRONMENT, HOSTNAME: host.name, ...environment } },
+      service: { cwd, user, environment: { ...ENVIRONMENT, ...userVariables(user), ...notifying, HOSTNAME: host.name, ...environment } },
     });
-    let isReady!: () => void;
-    this.ready = new Promise((resolve) => (isReady = resolve));
+    this.ready = new Promise((resolve) => (this.sayReady = resolve));
     const killed = new Promise<void>((resolve) => (this.killed = resolve));
-    const whole = this.run(isReady);
+    const whole = this.run();
     this.ended = Promise.race([whole, killed.then((): ServiceEnd => ({ code: null, signal: "SIGKILL", failure: "" }))]).then((end) => {
       cutter.end();
       return end;
@@ -82,12 +80,12 @@ export class ScriptService implements RunningService {
     return true;
   }
 
-  private async run(isReady: () => void): Promise<ServiceEnd> {
+  private async run(): Promise<ServiceEnd> {
     const { command } = this.start;
     try {
       const wrong = typeof command === "string" ? undefined : await this.missing(command[0] ?? "");
       if (wrong !== undefined) return { code: 203, signal: null, failure: wrong };
-      isReady();
+      if (this.start.notifies !== true) this.sayReady();
       const code = await this.session.run(typeof command === "string" ? command : command.map(quote).join(" "), this.abort.signal);
       return this.killedBy === undefined ? { code, signal: null, failure: "" } : { code: null, signal: this.killedBy, failure: "" };
     } finally {

@@ -36,6 +36,9 @@ const CODES: Readonly<Record<number, string>> = {
   6: "NOTCONFIGURED",
   7: "NOTRUNNING",
   203: "EXEC",
+  216: "GROUP",
+  217: "USER",
+  238: "STATE_DIRECTORY",
 };
 const SIGNAL_NUMBERS: Readonly<Record<string, number>> = { SIGHUP: 1, SIGINT: 2, SIGQUIT: 3, SIGABRT: 6, SIGKILL: 9, SIGSEGV: 11, SIGTERM: 15 };
 

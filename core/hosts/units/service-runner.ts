@@ -1,4 +1,5 @@
 /** What a unit's program is to the service manager: something that runs, says when it is ready, and ends. */
+import type { User } from "../../ground/platform/rights/user.ts";
 
 export interface RunningService {
   /** undefined for services that are no process of their own */
@@ -23,11 +24,17 @@ export interface ServiceEnd {
   readonly overdue?: boolean;
 }
 
+export interface StartedAs {
+  readonly user: User;
+  /** Type=notify: it is not ready until it says so */
+  readonly notifies?: boolean;
+}
+
 /** Starts a unit's command; undefined when there is no such program on the host. */
 export type StartProgram = (
   command: readonly string[],
   environment: Readonly<Record<string, string>>,
   workingDirectory: string,
   log: (text: string) => void,
-  user?: string,
+  how: StartedAs,
 ) => RunningService | undefined;

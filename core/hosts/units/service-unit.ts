@@ -7,6 +7,8 @@ import { restarts, endText, isClean } from "./service-end.ts";
 import type { RunningService, ServiceEnd } from "./service-runner.ts";
 import { type ExecLine, expandWords, parseEnvironmentFile, parseUnit, type UnitFile } from "./unit-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
+import { ROOT } from "../../ground/platform/rights/user.ts";
+import { type FailedStep, prepareUser } from "./unit-user.ts";
 
 /** A start returns at the latest after this long; a member that has no quorum goes on trying. */
 const START_WAIT_MS = 15_000;
@@ -165,6 +167,7 @@ export class ServiceUnit implements HostUnit {
     if (typeof environment === "string") {
       this.note(`${this.name}: Failed to load environment files: ${environment}`);
       this.note(`${this.name}: Failed with result 'resources'.`);
+      this.note(`Failed to start ${this.name} - ${this.description}.`);
       this.fail("", "resources");
       return;
     }
@@ -191,11 +194,10 @@ export class ServiceUnit implements HostUnit {
 
   /** The main command. */
   private main(environment: Readonly<Record<string, string>>): void {
-    const running = this.run(this.file.command, environment);
-    if (running === undefined) {
-      this.note(`${this.name}: Failed to locate executable ${this.file.command[0]}: No such file or directory`);
-      this.fail("code=exited, status=203/EXEC", "exit-code");
-      return;
+    const running = this.run(this.file, environment, this.file.type === "notify");
+    if ("code" in running) {
+      this.turn("activating", "start");
+      return this.ended(running);
     }
     this.running = running;
     this.turn("activating", "start");
@@ -237,8 +239,10 @@ export class ServiceUnit implements HostUnit {
   private ended(end: ServiceEnd): void {
     const { file } = this;
     this.result = endText(end);
-    const clean = isClean(end, file.type === "oneshot" && !this.stopping ? "command" : "daemon");
-    this.outcome = end.overdue === true ? "timeout" : clean || this.stopping ? "success" : end.signal === null ? "exit-code" : "signal";
+    // it was to say that it is ready, and has just left
+    const silent = file.type === "notify" && this.activity === "activating" && end.code === 0;
+    const clean = !silent && isClean(end, file.type === "oneshot" && !this.stopping ? "command" : "daemon");
+    this.outcome = end.overdue === true ? "timeout" : clean || this.stopping ? "success" : silent ? "protocol" : end.signal === null ? "exit-code" : "signal";
     if (clean && !this.stopping && file.type === "oneshot" && file.remainAfterExit) {
       this.turn("active", "exited");
       this.note(`Finished ${this.name} - ${this.description}.`);
@@ -257,7 +261,7 @@ export class ServiceUnit implements HostUnit {
     } else {
       this.note(`${this.name}: Main process exited, ${this.result}`);
       this.note(`${this.name}: Failed with result '${this.outcome}'.`);
-      if (file.type === "oneshot") this.note(`Failed to start ${this.name} - ${this.description}.`);
+      if (this.activity === "activating") this.note(`Failed to start ${this.name} - ${this.description}.`);
       this.turn("failed", "failed");
     }
     if (!this.stopping && restarts(file.restart, end)) this.scheduleRestart();
@@ -283,11 +287,8 @@ export class ServiceUnit implements HostUnit {
   private async aside(line: ExecLine, given?: Readonly<Record<string, string>>): Promise<ServiceEnd> {
     const environment = given ?? this.environment();
     if (typeof environment === "string") return { code: 1, signal: null, failure: environment };
-    const running = this.run(line.command, { ...environment, ...(this.running?.pid !== undefined && { MAINPID: String(this.running.pid) }) });
-    if (running === undefined) {
-      this.note(`${this.name}: Failed to locate executable ${line.command[0]}: No such file or directory`);
-      return { code: 203, signal: null, failure: "No such file or directory" };
-    }
+    const running = this.run(line, { ...environment, ...(this.running?.pid !== undefined && { MAINPID: String(this.running.pid) }) });
+    if ("code" in running) return running;
     // while it runs, a stop of the unit reaches it
     const main = this.running;
     this.running ??= running;
@@ -296,14 +297,26 @@ export class ServiceUnit implements HostUnit {
     return end;
   }
 
-  private run(command: readonly string[], environment: Readonly<Record<string, string>>): RunningService | undefined {
+  /** @returns its end, where it did not come to run */
+  private run(
+    { command, privileged }: Omit<ExecLine, "optional">,
+    environment: Readonly<Record<string, string>>,
+    notifies = false,
+  ): RunningService | ServiceEnd {
     // a program may write before it is known which it is
     const started: { running?: RunningService } = {};
     const log = (text: string): void => this.place.journal.add(this.name, started.running?.pid ?? 0, this.place.tree.shownText(text), tagOf(command));
     this.user = this.file.user;
-    const running = this.place.startProgram(expandWords(command, environment), environment, this.file.workingDirectory, log, this.file.user);
-    if (running !== undefined) started.running = running;
-    return running;
+    const failed = ({ code, what, why }: FailedStep): ServiceEnd => {
+      this.note(`${this.name}: Failed to ${what}: ${why}`);
+      return { code, signal: null, failure: "" };
+    };
+    const user = prepareUser(this.file, this.place.tree);
+    if ("code" in user) return failed(user);
+    const how = { user: privileged ? ROOT : user, notifies };
+    const running = this.place.startProgram(expandWords(command, environment), environment, this.file.workingDirectory, log, how);
+    if (running === undefined) return failed({ code: 203, what: `locate executable ${command[0]}`, why: "No such file or directory" });
+    return (started.running = running);
   }
 
   /** Environment= and what the files say; a sentence where one is missing. */

@@ -18,6 +18,15 @@ export interface UnitFile {
   readonly environment: Readonly<Record<string, string>>;
   readonly environmentFiles: readonly { readonly path: string; readonly optional: boolean }[];
   readonly user: string;
+  /** "": the user's own */
+  readonly group: string;
+  readonly groups: readonly string[];
+  /** the user need not exist */
+  readonly dynamicUser: boolean;
+  /** the first ExecStart runs as root, whoever the user is */
+  readonly privileged: boolean;
+  /** StateDirectory= and its like: made for the user before each command */
+  readonly folders: readonly { readonly path: string; readonly mode: number }[];
   readonly workingDirectory: string;
   readonly restart: "no" | "always" | "on-success" | "on-failure" | "on-abnormal" | "on-abort";
   readonly restartMs: number;
@@ -39,8 +48,11 @@ export interface UnitFile {
 export interface ExecLine {
   readonly command: readonly string[];
   readonly optional: boolean;
+  /** it runs as root */
+  readonly privileged: boolean;
 }
 
+const FOLDERS = { State: "/var/lib", Runtime: "/run", Logs: "/var/log", Cache: "/var/cache" } as const;
 const RESTARTS = ["no", "always", "on-success", "on-failure", "on-abnormal", "on-abort"] as const;
 const TYPES = ["simple", "exec", "notify", "oneshot", "forking", "idle"] as const;
 
@@ -60,20 +72,30 @@ export function parseUnit(text: string, ...dropIns: readonly string[]): UnitFile
   const type = unit.parsed("Service.Type", "service type", (text) => TYPES.find((one) => one === text)).at(-1) ?? "simple";
   const restart = unit.parsed("Service.Restart", "service restart specifier", (text) => RESTARTS.find((one) => one === text)).at(-1) ?? "no";
   const remainAfterExit = unit.parsed("Service.RemainAfterExit", "boolean value", isYes).at(-1) ?? false;
+  const startOnly = isYes(unit.last("Service.PermissionsStartOnly") ?? "") === true;
+  const beside = (key: string): ExecLine[] => lines(key).map((line) => ({ ...line, privileged: line.privileged || startOnly }));
   const starts = lines("Service.ExecStart");
   const [first, ...later] = starts;
   return {
     description: unit.last("Unit.Description") ?? "",
     command: first?.command ?? [],
     laterCommands: later,
-    before: lines("Service.ExecStartPre"),
-    after: lines("Service.ExecStartPost"),
-    stop: lines("Service.ExecStop"),
+    before: beside("Service.ExecStartPre"),
+    after: beside("Service.ExecStartPost"),
+    stop: beside("Service.ExecStop"),
     type,
     remainAfterExit,
     environment,
     environmentFiles: unit.all("Service.EnvironmentFile").map((path) => ({ path: path.replace(/^-/, ""), optional: path.startsWith("-") })),
-    user: unit.last("Service.User") ?? "root",
+    user: unit.last("Service.User") || "root",
+    group: unit.last("Service.Group") ?? "",
+    groups: unit.words("Service.SupplementaryGroups"),
+    dynamicUser: isYes(unit.last("Service.DynamicUser") ?? "") === true,
+    privileged: first?.privileged === true,
+    folders: Object.entries(FOLDERS).flatMap(([kind, above]) => {
+      const mode = Number.parseInt(unit.last(`Service.${kind}DirectoryMode`) ?? "", 8) || 0o755;
+      return unit.words(`Service.${kind}Directory`).map((name) => ({ path: `${above}/${name}`, mode }));
+    }),
     workingDirectory: (unit.last("Service.WorkingDirectory") ?? "/").replace(/^-/, "").replace(/^~$/, "/root"),
     restart,
     restartMs: unit.parsed("Service.RestartSec", "sec value", parseSpan).at(-1) ?? 100,
@@ -102,7 +124,7 @@ function refusalOf(unit: { readonly starts: number; readonly stops: boolean } & 
 
 function execLine(text: string): ExecLine {
   const prefix = /^[-@:+!|]*/.exec(text)![0];
-  return { command: splitWords(text.slice(prefix.length)), optional: prefix.includes("-") };
+  return { command: splitWords(text.slice(prefix.length)), optional: prefix.includes("-"), privileged: /[+!]/.test(prefix) };
 }
 
 /** `${NAME}` in words, and `$NAME` as a word of its own, which is split at blanks; `$$` is a dollar sign. */

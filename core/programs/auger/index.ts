@@ -1,5 +1,4 @@
 /** auger: Kubernetes' objects as etcd has them, read and written by people. Its commands and flags are those of etcd-io/auger. */
-import { readFileSync } from "node:fs";
 import { parse, stringify } from "yaml";
 import { Database } from "../../etcd/bbolt/database.ts";
 import { decodeStored, encodeStored, readObject } from "../../kubernetes/schema/index.ts";
@@ -8,6 +7,7 @@ import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { ExitError } from "../cobra/command.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
+import { readFileSync } from "../../ground/platform/rights/fs.ts";
 
 const USAGE = `Inspect and analyze kubernetes objects in binary storage
 encoding used with etcd 3+ and boltdb.

@@ -1,8 +1,8 @@
 /** awk's options, and what is left of its words. */
-import { readFileSync } from "node:fs";
 import type { ProgramIo } from "../program.ts";
 import { textOfBytes } from "./bytes.ts";
 import { Fault, reasonOf } from "./faults.ts";
+import { readFileSync } from "../../ground/platform/rights/fs.ts";
 
 export interface CommandLine {
   /** undefined: none was given */

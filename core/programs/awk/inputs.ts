@@ -1,10 +1,10 @@
 /** What `getline` reads from: files and commands, each opened by its first use. And standard input, which all uses share. */
-import { closeSync, openSync, readSync } from "node:fs";
 import type { ProgramIo } from "../program.ts";
 import { Fault, reasonOf } from "./faults.ts";
 import type { PatternStore } from "./pattern.ts";
 import { Pipe } from "./pipe.ts";
 import { RecordReader, type Source } from "./record-reader.ts";
+import { closeSync, openSync, readSync } from "../../ground/platform/rights/fs.ts";
 
 const CHUNK = 64 * 1024;
 

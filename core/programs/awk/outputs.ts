@@ -1,10 +1,10 @@
 /** Where `print` goes: the program's own streams, files and commands. */
-import { closeSync, openSync, writeSync } from "node:fs";
 import type { ProgramIo } from "../program.ts";
 import { bytesOfText } from "./bytes.ts";
 import { Fault, reasonOf } from "./faults.ts";
 import { Pipe } from "./pipe.ts";
 import type { Direction } from "./syntax.ts";
+import { closeSync, openSync, writeSync } from "../../ground/platform/rights/fs.ts";
 
 /** So much is kept before it is written. */
 const KEPT = 4096;

@@ -1,9 +1,9 @@
 /** cfssljson: the files that are in what cfssl prints. */
-import { writeFileSync } from "node:fs";
 import type { Program, ProgramIo } from "../program.ts";
 import { parseJson, readInput } from "./files.ts";
 import { CfsslError, readFlags } from "./flags.ts";
 import { VERSION } from "./index.ts";
+import { writeFileSync } from "../../ground/platform/rights/fs.ts";
 
 interface Answer {
   readonly success?: boolean;

@@ -1,8 +1,8 @@
 /** What cfssl reads, and the lines that it logs. */
-import { readFileSync } from "node:fs";
 import { JsonCutter } from "../../ground/proto/exact-json.ts";
 import type { ProgramIo } from "../program.ts";
 import { CfsslError } from "./flags.ts";
+import { readFileSync } from "../../ground/platform/rights/fs.ts";
 
 /** @param name "-" is standard input. @throws CfsslError in Go's words */
 export async function readInput(io: ProgramIo, name: string): Promise<string> {

@@ -1,7 +1,7 @@
 /** Where log lines go (embed/config_logging.go): standard streams, files, files that rotate, systemd's journal. */
 import { spawn } from "node:child_process";
-import { existsSync, openSync, writeSync } from "node:fs";
 import { RotatingFile } from "./rotating-file.ts";
+import { existsSync, openSync, writeSync } from "../../ground/platform/rights/fs.ts";
 
 /** An output that cannot be opened; the message is etcd's or Go's. */
 export class LogOutputError extends Error {

@@ -2,7 +2,6 @@
  * Who the first members are, before a member starts for the first time (server/embed/config.go: PeerURLsMapAndToken): as
  * the command line says, as DNS says, or, with a discovery service, only this member itself until it has registered there.
  */
-import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { Client, connectAll } from "../../etcd/client/index.ts";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
@@ -16,13 +15,16 @@ import { type SrvResolver, SrvError, clusterFromSrv } from "./srv-discovery.ts";
 import { V2Discovery } from "./v2-discovery.ts";
 import { V3Discovery } from "./v3-discovery.ts";
 import { ValueError, parseInitialCluster } from "./values.ts";
+import { readdirSync } from "../../ground/platform/rights/fs.ts";
 
 /** A log stands there: who the members are is in it. */
 function isInitialized({ dataDir, walDir }: MemberOptions): boolean {
   try {
     return readdirSync(walDir ?? join(dataDir, "member", "wal")).some((name) => name.endsWith(".wal"));
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT") return false;
+    const { code } = error as NodeJS.ErrnoException;
+    // what it may not read is told of when the member opens its files
+    if (code === "ENOENT" || code === "EACCES") return code === "EACCES";
     throw error;
   }
 }

@@ -2,10 +2,22 @@
  * A log file that is put aside when it has grown to its size: `etcd.log` becomes `etcd-2026-11-24T09-30-00.000.log`, older ones
  * go by number and age, and may be compressed (lumberjack, as etcd uses it).
  */
-import { closeSync, fstatSync, mkdirSync, openSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import { gzip } from "node:zlib";
 import type { RotationSettings } from "./log-outputs.ts";
+import {
+  closeSync,
+  fstatSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+  writeSync,
+} from "../../ground/platform/rights/fs.ts";
 
 const MB = 1024 * 1024;
 const DAY_MS = 24 * 3600 * 1000;

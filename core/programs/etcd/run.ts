@@ -2,7 +2,6 @@
  * From a command line to a running member and to an exit code (etcd server/etcdmain): settings, logging, data folder,
  * start, signals. What starts a member stands in `serve.ts` and is loaded only when one is started.
  */
-import { readdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { actAs, SERVER_VERSION } from "../../etcd/server/options.ts";
 import { FlagError, HelpRequested, type ParsedFlags, parseFlags } from "./flag-set.ts";
@@ -17,6 +16,9 @@ import { SelfSignedError } from "./self-signed-files.ts";
 import { ConfigFileExit, ConflictError, type Note, type Source, addEnvironment, readConfigFile } from "./sources.ts";
 import { helpText, USAGE } from "./usage.ts";
 import { ValueError } from "./values.ts";
+import { readdirSync } from "../../ground/platform/rights/fs.ts";
+import { Owners } from "../../ground/platform/rights/owners.ts";
+import { reasonOf } from "../../ground/platform/node/disk.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -33,6 +35,7 @@ function printVersion(): void {
 
 /** Runs the program; the process ends with its exit code, or by the signal that stopped it. */
 export async function run(argv: readonly string[], env: Environment): Promise<void> {
+  Owners.inherit(env);
   const version = env[VERSION_NAME];
   if (version !== undefined && /^3\.[56]\.\d+$/.test(version)) actAs(version);
   if (argv[0] === "gateway" || argv[0] === "grpc-proxy") {
@@ -144,7 +147,8 @@ function lookAtDataDir(log: ZapLog, dataDir: string): void {
   try {
     names = readdirSync(dataDir);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT") fatal(log, "failed to list data directory", { dir: dataDir, error });
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT")
+      fatal(log, "failed to list data directory", { dir: dataDir, error: `open ${dataDir}: ${reasonOf(error)}` });
     names = [];
   }
   for (const name of names) {

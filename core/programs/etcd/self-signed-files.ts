@@ -1,9 +1,9 @@
 /** The files of --auto-tls: DATA-DIR/fixtures/{client,peer}/{cert,key}.pem, made once and kept (transport.SelfCert). */
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { selfSigned } from "../../ground/tls/self-signed.ts";
 import { TlsError } from "../../ground/tls/tls-info.ts";
 import { type ZapLog, timestamp } from "./log.ts";
+import { existsSync, mkdirSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
 
 /** There is no certificate, and none could be made. */
 export class SelfSignedError extends TlsError {

@@ -2,12 +2,13 @@
  * Where flag values come from: command line and environment together, or a YAML file alone
  * (server/etcdmain/config.go, pkg/flags/flag.go, server/embed/config.go).
  */
-import { readFileSync } from "node:fs";
 import type { LogFields } from "../../etcd/server/log.ts";
 import { checkValue } from "./flag-set.ts";
 import { type FlagSpec, flagTable } from "./flag-table.ts";
 import { SettingsError } from "./settings.ts";
 import { ValueError } from "./values.ts";
+import { readFileSync } from "../../ground/platform/rights/fs.ts";
+import { reasonOf } from "../../ground/platform/node/disk.ts";
 
 /** Something to tell once a logger stands. */
 export interface Note {
@@ -144,8 +145,7 @@ export async function readConfigFile(path: string): Promise<Source> {
   try {
     text = readFileSync(path, "utf8");
   } catch (error) {
-    const missing = (error as NodeJS.ErrnoException).code === "ENOENT";
-    throw new SettingsError(`open ${path}: ${missing ? "no such file or directory" : (error as Error).message}`, { cause: error });
+    throw new SettingsError(`open ${path}: ${reasonOf(error)}`, { cause: error });
   }
   const document = await readYaml(text);
   if (document !== null && document !== undefined && (typeof document !== "object" || Array.isArray(document))) {

@@ -1,5 +1,4 @@
 /** grep: the lines that hold a pattern. */
-import { statSync } from "node:fs";
 import type { Program, ProgramIo } from "../program.ts";
 import { textOf } from "../text/bytes.ts";
 import { ExpressionError } from "../text/expression-error.ts";
@@ -12,6 +11,7 @@ import { type GrepOptions, type Language, type PatternSource, readCommandLine, U
 import { Printer } from "./printer.ts";
 import { Search } from "./search.ts";
 import { targetsOf } from "./targets.ts";
+import { statSync } from "../../ground/platform/rights/fs.ts";
 
 const TROUBLE = 2;
 

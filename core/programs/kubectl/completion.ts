@@ -43,7 +43,7 @@ export async function kubectlWords(
   // the value of -n is no word of the command
   const words = place.length === 0 ? positional : positional.filter((word) => word !== place[1]);
   const below = commandNames(root, words);
-  if (words.length === 0) return [...below, "exec", "help"];
+  if (words.length === 0) return [...below, "help"];
   const verb = words.findLast((word) => OF_OBJECTS.has(word) || OF_NODES.has(word) || word === "logs" || word === "explain") ?? "";
   const after = words.slice(words.indexOf(verb) + 1);
   if (verb === "logs") return after.length === 0 ? names("pods") : [];

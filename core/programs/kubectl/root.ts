@@ -11,9 +11,24 @@ import { get } from "./verbs/get.ts";
 import { metadataCommands } from "./verbs/metadata.ts";
 import { podCommands } from "./verbs/pods.ts";
 import { rollout, wait } from "./verbs/rollout.ts";
+import { containerCommands } from "./verbs/containers.ts";
 
 export const root: KubectlCommand = {
   name: "kubectl",
   short: "kubectl controls a Kubernetes cluster through its API server",
-  commands: [create, get, describe, explain, ...podCommands, ...changeCommands, remove, rollout, apply, wait, ...metadataCommands, ...aboutCommands],
+  commands: [
+    create,
+    get,
+    describe,
+    explain,
+    ...podCommands,
+    ...changeCommands,
+    remove,
+    rollout,
+    apply,
+    wait,
+    ...metadataCommands,
+    ...aboutCommands,
+    ...containerCommands,
+  ],
 };

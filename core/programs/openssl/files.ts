@@ -1,7 +1,7 @@
 /** Where openssl's commands read from and write to. */
-import { readFileSync, writeFileSync } from "node:fs";
 import type { ProgramIo } from "../program.ts";
 import { OpensslError } from "./options.ts";
+import { readFileSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: "No such file or directory",

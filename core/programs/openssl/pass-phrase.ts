@@ -1,9 +1,9 @@
 /** The words that lock a private key: from where -passin and -passout say, or asked for. */
-import { readFileSync } from "node:fs";
 import { ExitError } from "../cobra/command.ts";
 import { askPassword } from "../password-prompt.ts";
 import type { ProgramIo } from "../program.ts";
 import { OpensslError } from "./options.ts";
+import { readFileSync } from "../../ground/platform/rights/fs.ts";
 
 /** @param source as openssl's options name it: pass:WORDS, env:NAME, file:PATH or stdin */
 function passPhraseFrom(io: ProgramIo, source: string): string {

@@ -1,6 +1,5 @@
 /** openssl req: requests for certificates, and certificates that sign themselves. */
 import { type KeyObject, createPublicKey, type X509Certificate } from "node:crypto";
-import { existsSync } from "node:fs";
 import { derName } from "../../ground/tls/distinguished-name.ts";
 import { type Extension, usualKeyId } from "../../ground/tls/extensions.ts";
 import { pem } from "../../ground/tls/self-signed.ts";
@@ -17,6 +16,7 @@ import { DIGESTS, OpensslError, type OpensslOptions, readOpenssl } from "./optio
 import { loadPrivateKey, makeKey, privateKeyText } from "./private-keys.ts";
 import { loadRequest } from "./requests.ts";
 import { configuredAttributes, configuredName, subjectOf } from "./subject.ts";
+import { existsSync } from "../../ground/platform/rights/fs.ts";
 
 const VALUED = "in out config section subj days key keyout newkey pkeyopt set_serial addext extensions reqexts passin passout reqopt CA CAkey";
 const PLAIN = `new x509 verify text noout subject pubkey modulus batch nodes noenc utf8 ${DIGESTS}`;

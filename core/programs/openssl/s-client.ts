@@ -1,12 +1,12 @@
 /** openssl s_client: shakes hands with a server and tells what came of it. */
 import { X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { isIP } from "node:net";
 import { connect, type DetailedPeerCertificate, type TLSSocket } from "node:tls";
 import type { ProgramIo } from "../program.ts";
 import { issuerText, subjectText } from "./name-text.ts";
 import { OpensslError, readOpenssl } from "./options.ts";
 import { trustedAuthorities } from "../trusted-authorities.ts";
+import { readFileSync } from "../../ground/platform/rights/fs.ts";
 
 const CODES: Readonly<Record<string, string>> = {
   "": "0 (ok)",

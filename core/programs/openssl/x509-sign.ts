@@ -1,6 +1,5 @@
 /** openssl x509 -req: an authority signs a request, or the request's own key does. */
 import { type X509Certificate, createPublicKey } from "node:crypto";
-import { readFileSync } from "node:fs";
 import type { ReadRequest } from "../../ground/tls/signed.ts";
 import type { ProgramIo } from "../program.ts";
 import { readConfig } from "./config.ts";
@@ -11,6 +10,7 @@ import { nameText } from "./name-text.ts";
 import { OpensslError, type OpensslOptions } from "./options.ts";
 import { loadPrivateKey } from "./private-keys.ts";
 import { loadRequest } from "./requests.ts";
+import { readFileSync } from "../../ground/platform/rights/fs.ts";
 
 const DEFAULT_DAYS = 30;
 

@@ -1,9 +1,9 @@
 /** What `a`, `r` and `R` put behind a line: it waits until the line is done. */
-import { readFileSync } from "node:fs";
 import type { ProgramIo } from "../program.ts";
 import { textOf } from "../text/bytes.ts";
 import { isStandardInput } from "../text/input.ts";
 import type { LineOutput } from "./outputs.ts";
+import { readFileSync } from "../../ground/platform/rights/fs.ts";
 
 export class Added {
   private readonly waiting: (() => string)[] = [];

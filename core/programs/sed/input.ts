@@ -1,11 +1,11 @@
 /** The lines of all files, one behind the other. */
-import { statSync } from "node:fs";
 import type { ProgramIo } from "../program.ts";
 import { bytesOf, textOf } from "../text/bytes.ts";
 import { fileError } from "../text/file-errors.ts";
 import { isStandardInput, linesOf, piecesOf } from "../text/input.ts";
 import { SedError } from "./errors.ts";
 import type { SedOptions } from "./options.ts";
+import { statSync } from "../../ground/platform/rights/fs.ts";
 
 export interface InputLine {
   readonly text: string;

@@ -1,11 +1,22 @@
 /** Where lines go: the standard output, files of `w`, and files that are changed in place. */
-import { chmodSync, closeSync, copyFileSync, openSync, realpathSync, renameSync, statSync, writeFileSync, writeSync } from "node:fs";
 import { randomBytes } from "node:crypto";
 import { basename, dirname, join } from "node:path";
 import type { ProgramIo, ProgramOutput } from "../program.ts";
 import { fileError } from "../text/file-errors.ts";
 import { TextOutput } from "../text/output.ts";
 import { SedError } from "./errors.ts";
+import {
+  chmodSync,
+  closeSync,
+  copyFileSync,
+  keepOwner,
+  openSync,
+  realpathSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+  writeSync,
+} from "../../ground/platform/rights/fs.ts";
 
 /** An output that knows whether its last line still lacks its end. */
 export class LineOutput {
@@ -102,6 +113,7 @@ export class EditedFile {
     if (suffix !== "") copyFileSync(path, join(dirname(path), copy));
     const made = join(dirname(path), `sed${randomBytes(3).toString("hex")}`);
     writeFileSync(made, Buffer.concat(this.parts));
+    keepOwner(made, statSync(path));
     chmodSync(made, statSync(path).mode);
     renameSync(made, path);
   }

@@ -1,7 +1,7 @@
 /** The bytes of a file or of the standard input, as they come. */
-import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import type { ProgramIo } from "../program.ts";
+import { closeSync, fstatSync, openSync, readSync } from "../../ground/platform/rights/fs.ts";
 
 const PIECE_BYTES = 96 * 1024;
 /** So many pieces are read before others get their turn. */

@@ -4,11 +4,12 @@
  * WAL group is such a write: 85 µs by way of a thread, under 10 at once).
  */
 import { closeSync, constants, fdatasyncSync, fstatSync, readSync, writeSync, writevSync } from "node:fs";
-import { type FileHandle, mkdir, open, readdir, rename, rm, stat } from "node:fs/promises";
+import type { FileHandle } from "node:fs/promises";
 import { type Disk, DiskError, type DiskFile, type HeldLock, type LockKind } from "../disk.ts";
 import { lockFile } from "./file-lock.ts";
 import { lockByName } from "./name-lock.ts";
 import { SyncPace } from "./sync-pace.ts";
+import { mkdir, open, readdir, rename, rm, stat } from "../rights/fs.ts";
 
 /** Of the largest pages that a system has. */
 const BOTH_META_PAGES = 2 * 64 * 1024;
@@ -30,7 +31,7 @@ async function guarded<T>(operation: string, path: string, action: () => Promise
 }
 
 /** The system's words alone, as Go's errors have them: node puts the code before them, and call and path behind. */
-function reasonOf(error: unknown): string {
+export function reasonOf(error: unknown): string {
   const { message } = error as Error;
   return /^E[A-Z0-9]+: (.+?), \w+/.exec(message)?.[1] ?? message;
 }

@@ -1,119 +1,103 @@
 /** Users and groups of a host: guides that install etcd begin with `groupadd --system etcd` and `useradd ... etcd`. */
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
-import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { readOptions } from "./options.ts";
+import { chownSync, existsSync, mkdirSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
+import { currentUser } from "../../../ground/platform/rights/user.ts";
+import type { Database } from "../accounts.ts";
+import type { Commands, ShellCommand } from "./command.ts";
+import { Refusal, type Tool, tool } from "./tool.ts";
 
-/** What a new host has. */
-export const ROOT_ACCOUNTS = { passwd: "root:x:0:0:root:/root:/bin/bash\n", group: "root:x:0:\n" } as const;
-type Database = keyof typeof ROOT_ACCOUNTS;
-/** the first of system accounts that a host has none of yet */
-const FIRST_ID = 998;
+/** System accounts count down from the one, people up from the other. */
+const FIRST_ID = { system: 998, person: 1000 } as const;
 
-export function accounts(shell: ShellControl, database: Database): string[][] {
-  const path = shell.host.files.real(`/etc/${database}`);
-  const text = existsSync(path) ? readFileSync(path, "utf8") : ROOT_ACCOUNTS[database];
-  return text
-    .split("\n")
-    .filter((line) => line !== "")
-    .map((line) => line.split(":"));
+function freeId(call: Tool, database: Database): string {
+  let id: number = call.has("r") ? FIRST_ID.system : FIRST_ID.person;
+  while (call.accounts.row(database, id) !== undefined) id += call.has("r") ? -1 : 1;
+  return String(id);
 }
 
-function add(shell: ShellControl, database: Database, fields: (id: string) => readonly string[]): void {
-  const path = shell.host.files.real(`/etc/${database}`);
-  const taken = accounts(shell, database).map((row) => Number(row[2]));
-  let id = FIRST_ID;
-  while (taken.includes(id)) id--;
-  appendFileSync(path, `${existsSync(path) ? "" : ROOT_ACCOUNTS[database]}${fields(String(id)).join(":")}\n`);
+function refused(call: Tool, why: string, code: number): number {
+  call.fail(why);
+  return code;
 }
 
-const GROUPADD = { valued: { "--gid": ["-g"] }, plain: { "--system": ["-r"], "--force": ["-f"] } } as const;
-const USERADD = {
-  valued: {
-    "--shell": ["-s"],
-    "--gid": ["-g", "--ingroup"],
-    "--home-dir": ["-d", "--home"],
-    "--comment": ["-c", "--gecos"],
-    "--uid": ["-u"],
-    "--groups": ["-G"],
-  },
-  plain: {
-    "--system": ["-r"],
-    "--no-create-home": ["-M"],
-    "--create-home": ["-m"],
-    "--user-group": ["-U"],
-    "--disabled-login": [],
-    "--disabled-password": [],
-    "--group": [],
-  },
-} as const;
-
-/** @param database where the name must be free */
-function adder(
-  program: string,
-  database: Database,
-  table: typeof GROUPADD | typeof USERADD,
-  make: (name: string, shell: ShellControl, value: (option: string) => string | undefined) => void,
-): ShellCommand {
-  return (io, shell) => {
-    const options = readOptions(io.argv, table);
-    const [name] = options.words;
-    const refuse = (why: string, code: number): Promise<number> => {
-      io.stderr.write(`${program}: ${why}\n`);
-      return Promise.resolve(code);
-    };
-    if (options.unknown !== undefined) return refuse(`unrecognized option '${options.unknown}'`, 2);
-    if (name === undefined) return refuse("no name given", 2);
-    if (accounts(shell, database).some((row) => row[0] === name))
-      return options.has("--force") ? Promise.resolve(0) : refuse(`${database === "group" ? "group" : "user"} '${name}' already exists`, 9);
-    make(name, shell, (option) => options.value(option));
-    return Promise.resolve(0);
+/** @param edit changes the rows of `call.accounts`, which are written unless it gives an exit code */
+function editor(program: string, spec: string, edit: (call: Tool, name: string) => number | undefined): ShellCommand {
+  const run = (call: Tool): number => {
+    const name = call.operand(0);
+    if (currentUser().uid !== 0) return refused(call, "Permission denied.", 1);
+    if (/[\s:,]/.test(name)) return refused(call, `invalid name '${name}'`, 3);
+    const code = edit(call, name);
+    if (code !== undefined) return code;
+    for (const database of ["group", "passwd"] as const) {
+      const lines = call.accounts.rows(database).map((row) => `${row.join(":")}\n`);
+      writeFileSync(call.io.path(`/etc/${database}`), lines.join(""));
+    }
+    return 0;
   };
+  return tool(program, spec, run, 2);
 }
 
-const groupadd = adder("groupadd", "group", GROUPADD, (name, shell, value) => add(shell, "group", (id) => [name, "x", value("--gid") ?? id, ""]));
+/** One that is named and missing is made: a host lacks most of those that distributions bring along. */
+function groupNamed(call: Tool, name: string, id = freeId(call, "group")): string[] {
+  if (call.accounts.row("group", name) === undefined) call.accounts.rows("group").push([name, "x", id, ""]);
+  return call.accounts.row("group", name)!;
+}
 
-const useradd = adder("useradd", "passwd", USERADD, (name, shell, value) => {
-  const wanted = value("--gid") ?? name;
-  if (!accounts(shell, "group").some((row) => row[0] === wanted || row[2] === wanted)) add(shell, "group", (id) => [wanted, "x", id, ""]);
-  const group = accounts(shell, "group").find((row) => row[0] === wanted || row[2] === wanted)![2]!;
-  add(shell, "passwd", (id) => [
-    name,
-    "x",
-    value("--uid") ?? id,
-    group,
-    value("--comment") ?? "",
-    value("--home-dir") ?? `/home/${name}`,
-    value("--shell") ?? "/bin/sh",
-  ]);
+const groupadd = editor("groupadd", "g,gid: r,system f,force", (call, name) => {
+  if (call.accounts.row("group", name) !== undefined) return call.has("f") ? 0 : refused(call, `group '${name}' already exists`, 9);
+  if (!/^\d+$/.test(call.value("g") ?? "0")) return refused(call, `invalid group ID '${call.value("g")!}'`, 3);
+  return void groupNamed(call, name, call.value("g"));
 });
 
-const id: ShellCommand = (io, shell) => {
-  const name = io.argv.find((word) => !word.startsWith("-")) ?? "root";
-  const user = accounts(shell, "passwd").find((row) => row[0] === name);
-  if (user === undefined) {
-    io.stderr.write(`id: ‘${name}’: no such user\n`);
-    return Promise.resolve(1);
+const FIELDS = "u,uid: g,gid,ingroup: c,comment,gecos: d,home-dir,home: s,shell: G,groups:";
+
+/** What useradd and usermod have in common. */
+function fill(call: Tool, row: string[]): number | undefined {
+  for (const [at, letter] of [..."ugcds"].entries()) row[at + 2] = call.value(letter) ?? row[at + 2]!;
+  if (!/^\d+$/.test(row[2]!)) return refused(call, `invalid user ID '${row[2]!}'`, 3);
+  row[3] = groupNamed(call, row[3]!)[2]!;
+  if (!call.has("G")) return undefined;
+  const names = call.value("G")!.split(",").filter(Boolean);
+  const joined = names.map((name) => groupNamed(call, name));
+  for (const group of call.has("a") ? joined : call.accounts.rows("group")) {
+    const others = (group[3] ?? "").split(",").filter((one) => one !== "" && one !== row[0]);
+    group[3] = [...others, ...(joined.includes(group) ? [row[0]] : [])].join(",");
   }
-  const [, , uid = "", gid = ""] = user;
-  const group = accounts(shell, "group").find((row) => row[2] === gid)?.[0] ?? gid;
-  const flags = io.argv.filter((word) => word.startsWith("-")).join("");
-  const text = flags.includes("u")
-    ? flags.includes("n")
-      ? name
-      : uid
-    : flags.includes("g") || flags.includes("G")
-      ? flags.includes("n")
-        ? group
-        : gid
-      : `uid=${uid}(${name}) gid=${gid}(${group}) groups=${gid}(${group})`;
-  io.stdout.write(`${text}\n`);
-  return Promise.resolve(0);
-};
+  return undefined;
+}
+
+const useradd = editor("useradd", `${FIELDS} r,system M,no-create-home m,create-home U,user-group disabled-login disabled-password group`, (call, name) => {
+  if (call.accounts.row("passwd", name) !== undefined) return refused(call, `user '${name}' already exists`, 9);
+  const row = [name, "x", freeId(call, "passwd"), name, "", `/home/${name}`, "/bin/sh"];
+  call.accounts.rows("passwd").push(row);
+  const code = fill(call, row);
+  const home = call.io.path(row[5]!);
+  if (code !== undefined || !call.has("m") || existsSync(home)) return code;
+  mkdirSync(home, { recursive: true });
+  return void chownSync(home, Number(row[2]), Number(row[3]));
+});
+
+const usermod = editor("usermod", `${FIELDS} a,append`, (call, name) => {
+  const row = call.accounts.row("passwd", name);
+  return row === undefined ? refused(call, `user '${name}' does not exist`, 6) : fill(call, row);
+});
+
+const id = tool("id", "u,user g,group G,groups n,name r,real a", (call) => {
+  const { accounts, words } = call;
+  const user = words[0] === undefined ? currentUser() : accounts.user(words[0]);
+  if (user === undefined) throw new Refusal(`‘${words[0]!}’: no such user`);
+  const only = call.last("u", "g", "G");
+  const text = (database: Database, number: number): string =>
+    only === undefined ? `${number}(${accounts.name(database, number)})` : call.has("n") ? accounts.name(database, number) : String(number);
+  const [u, g, all] = [text("passwd", user.uid), text("group", user.gid), user.groups.map((one) => text("group", one))];
+  call.io.stdout.write(`${{ u, g, G: all.join(" ") }[only ?? ""] ?? `uid=${u} gid=${g} groups=${all.join(",")}`}\n`);
+});
 
 export const commands: Commands = {
   groupadd,
   addgroup: groupadd,
   useradd,
   adduser: useradd,
+  usermod,
   id,
+  whoami: (io, shell) => id({ ...io, argv: ["-un"] }, shell),
 };

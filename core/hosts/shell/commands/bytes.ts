@@ -1,5 +1,4 @@
 /** dd and truncate: files by their size. */
-import { closeSync, existsSync, openSync, readSync, truncateSync, writeSync } from "node:fs";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
@@ -9,6 +8,7 @@ import { statOf } from "./own-path.ts";
 import { bytesOf } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import { closeSync, existsSync, openSync, readSync, truncateSync, writeSync } from "../../../ground/platform/rights/fs.ts";
 
 const sizeOf = (text: string): number => bytesOf(text) ?? Number.NaN;
 
@@ -43,7 +43,7 @@ const dd: ShellCommand = async (io) => {
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code;
     if (code === undefined) throw error;
-    io.stderr.write(`dd: failed to open '${given.get("if") ?? of ?? ""}': ${code === "ENOENT" ? "No such file or directory" : (error as Error).message}\n`);
+    io.stderr.write(`dd: failed to open '${given.get("if") ?? of ?? ""}': ${fileError(error)}\n`);
     return 1;
   } finally {
     if (target !== undefined) closeSync(target);

@@ -1,8 +1,8 @@
 /** update-ca-certificates: authorities that a host is to trust, gathered into the file where its programs look for them. */
-import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { TRUSTED_AUTHORITIES } from "../../../programs/trusted-authorities.ts";
 import type { Commands, ShellCommand } from "./command.ts";
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 
 const SOURCE = "/usr/local/share/ca-certificates";
 const TARGET = "/etc/ssl/certs";

@@ -10,6 +10,7 @@ export { commands as cat } from "./cat.ts";
 export { commands as certificateTools } from "./certificate-tools.ts";
 export { commands as checksums } from "./checksums.ts";
 export { commands as chmod } from "./chmod.ts";
+export { commands as chown } from "./chown.ts";
 export { commands as cmp } from "./cmp.ts";
 export { commands as column } from "./column.ts";
 export { commands as counts } from "./counts.ts";

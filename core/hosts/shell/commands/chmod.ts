@@ -1,12 +1,12 @@
 /** chmod: who may read keys and run scripts. */
-import { chmodSync, lstatSync, readdirSync } from "node:fs";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { maskOf } from "./made.ts";
 import { changedMode, letters } from "./modes.ts";
-import { ownStat, statOf } from "./own-path.ts";
+import { ownStat, statOf, whyAbsent } from "./own-path.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import { chmodSync, lstatSync, readdirSync } from "../../../ground/platform/rights/fs.ts";
 
 const octal = (mode: number): string => mode.toString(8).padStart(4, "0");
 
@@ -15,7 +15,7 @@ function change(call: Tool, name: string, mode: string | number): void {
   const stats = statOf(io, name);
   if (stats === undefined) {
     const isLink = ownStat(io, name) !== undefined;
-    if (!call.has("f")) call.fail(isLink ? `cannot operate on dangling symlink ${quoted(name)}` : `cannot access ${quoted(name)}: No such file or directory`);
+    if (!call.has("f")) call.fail(isLink ? `cannot operate on dangling symlink ${quoted(name)}` : `cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`);
     call.code = 1;
     return;
   }
@@ -46,7 +46,7 @@ function chmod(call: Tool): void {
   if (files.length === 0) throw new Refusal(`missing operand after ‘${mode ?? model!}’`, true);
   if (mode !== undefined && changedMode(mode, 0, false, 0) === undefined) throw new Refusal(`invalid mode: ‘${mode}’`, true);
   const known = model === undefined ? undefined : statOf(call.io, model);
-  if (model !== undefined && known === undefined) throw new Refusal(`failed to get attributes of ${quoted(model)}: No such file or directory`);
+  if (model !== undefined && known === undefined) throw new Refusal(`failed to get attributes of ${quoted(model)}: ${whyAbsent(call.io, model)}`);
   for (const file of files) change(call, file, mode ?? known!.mode & 0o7777);
 }
 

@@ -4,6 +4,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import type { Processes } from "../language/processes.ts";
 import type { ShellHost, ShellWorld } from "../world.ts";
 import type { ShellTerminal } from "../terminal.ts";
+import type { User } from "../../../ground/platform/rights/user.ts";
 
 /** What a command may do to the shell that runs it. */
 export interface ShellControl {
@@ -17,7 +18,7 @@ export interface ShellControl {
   history(): readonly string[];
   clearHistory(): void;
   /** after this line, lines go to a shell on that host until `exit` */
-  enter(host: ShellHost): void;
+  enter(host: ShellHost, user?: User): void;
   /** runs a command line in a shell of its own on that host; gives its exit code */
   runOn(host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number>;
   /** what this user's shells on the host run in the background */

@@ -258,9 +258,10 @@ describe("umask", () => {
 });
 
 describe("chown", () => {
-  it("says that files are root's, and lets a restore's steps go on", async () => {
+  it("lets a restore's steps go on where a host has no user etcd, and says so", async () => {
     const ran = await runLines(
       world,
+      "ssh m2",
       "chown -R etcd:etcd /var/lib/etcd; echo $?; chown root: /etc/etcd; chown etcd /nosuch; echo $?; realpath /var/lib/../lib/etcd",
     );
     expect(ran.out).toBe("0\n1\n/var/lib/etcd\n");

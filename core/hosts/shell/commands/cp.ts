@@ -1,13 +1,26 @@
 /** cp: files and folders within a host, as big as a data folder of etcd is, with modes, times and links where they are wanted. */
-import { chmodSync, constants, copyFileSync, linkSync, mkdirSync, readdirSync, rmSync, type Stats, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder, maskOf } from "./made.ts";
-import { isFolder, ownPath, ownStat, statOf, targetFor, targetOf } from "./own-path.ts";
+import { isFolder, ownPath, ownStat, statOf, targetFor, targetOf, whyAbsent } from "./own-path.ts";
 import { keepBackup, mayReplace, TARGET_OPTIONS, type Way, waysOf } from "./targets.ts";
 import { type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import {
+  chmodSync,
+  constants,
+  copyFileSync,
+  keepOwner,
+  linkSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+  type Stats,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from "../../../ground/platform/rights/fs.ts";
 
 const SPEC =
   `a,archive d H L,dereference P,no-dereference p preserve:: no-preserve: r,R,recursive l,link s,symbolic-link parents x,one-file-system ` +
@@ -16,19 +29,20 @@ const SPEC =
 /** Copies what one call is to copy. */
 class Copying {
   private readonly recursive: boolean;
-  private readonly keeps: { readonly mode: boolean; readonly times: boolean };
+  private readonly keeps: { readonly mode: boolean; readonly times: boolean; readonly owner: boolean };
 
   private readonly dropsMode: boolean;
   private way: Way = { from: "", to: "" };
 
   constructor(private readonly call: Tool) {
     this.recursive = call.has("r") || call.has("a");
-    const kept = call.has("preserve") ? (call.value("preserve") ?? "mode,timestamps") : "";
+    const kept = call.has("preserve") ? (call.value("preserve") ?? "mode,ownership,timestamps") : "";
     const all = call.has("a") || call.has("p") || kept.includes("all");
     const dropped = call.value("no-preserve") ?? "";
     this.dropsMode = /mode|all/.test(dropped);
     this.keeps = {
       mode: (all || kept.includes("mode")) && !this.dropsMode,
+      owner: (all || kept.includes("ownership")) && !/ownership|all/.test(dropped),
       times: (all || kept.includes("timestamps")) && !/timestamps|all/.test(dropped),
     };
   }
@@ -64,6 +78,8 @@ class Copying {
     try {
       this.file(from, to, source, there !== undefined && kept === "");
     } catch (error) {
+      const { code, path } = error as NodeJS.ErrnoException;
+      if (code === "EACCES" && path === io.path(from)) return call.fail(`cannot open ${quoted(from)} for reading: Permission denied`);
       return call.fail(`cannot create ${source.isSymbolicLink() ? "symbolic link" : "regular file"} ${quoted(to)}: ${fileError(error)}`);
     }
     if (call.has("v")) io.stdout.write(`${quoted(from)} -> ${quoted(to)}${kept}\n`);
@@ -85,6 +101,7 @@ class Copying {
     if (call.has("l")) return linkSync(this.follows(true) ? io.path(from) : ownPath(io, from), target);
     if (source.isSymbolicLink()) return symlinkSync(targetFor(shell.host, targetOf(shell.host, ownPath(io, from))), target);
     copyFileSync(io.path(from), target, constants.COPYFILE_FICLONE);
+    if (this.keeps.owner) keepOwner(target, source);
     if (this.keeps.mode) chmodSync(target, source.mode & 0o7777);
     else if (!replaces) chmodSync(target, (this.dropsMode ? 0o666 : source.mode & 0o777) & ~maskOf(io));
     if (this.keeps.times) utimesSync(target, source.atime, source.mtime);
@@ -108,6 +125,7 @@ class Copying {
       if (io.signal.aborted) return;
       await this.copy(posix.join(from, name), `${to.replace(/\/+$/, "")}/${name}`, false);
     }
+    if (this.keeps.owner) keepOwner(target, source);
     if (this.keeps.mode) chmodSync(target, source.mode & 0o7777);
     else if (isNew) chmodSync(target, source.mode & 0o777 & ~maskOf(io));
     // what is copied last changes the time of the folder that it goes into
@@ -120,7 +138,7 @@ class Copying {
     const { fileSystem } = call.shell;
     const path = fileSystem.resolvePath(call.io.cwd, from);
     if (isFile || !/^\/(dev|bin|usr\/bin)\/./.test(path) || !(await fileSystem.exists(path)))
-      return call.fail(`cannot stat ${quoted(from)}: ${isFile ? "Not a directory" : "No such file or directory"}`);
+      return call.fail(`cannot stat ${quoted(from)}: ${isFile ? "Not a directory" : whyAbsent(call.io, from)}`);
     const { mode } = await fileSystem.stat(path);
     writeFileSync(call.io.path(to), path === "/dev/null" ? "" : await fileSystem.readFileBuffer(path), { mode });
     if (call.has("v")) call.io.stdout.write(`${quoted(from)} -> ${quoted(to)}\n`);

@@ -43,11 +43,12 @@ const crictl: ShellCommand = async (io, shell) => {
     );
     return 0;
   }
-  if (desk === undefined) {
+  const isStopped = shell.host.services.list().some((unit) => unit.name === "containerd.service" && unit.pid === null && unit.lastPid !== undefined);
+  if (desk === undefined || isStopped) {
     io.stderr.write(
       'FATA[0000] validate service connection: validate CRI v1 runtime API for endpoint "unix:///run/containerd/containerd.sock": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"\n',
     );
-    shell.remark("the services of this host are systemd's units: there are no containers here (systemctl status etcd)");
+    if (!isStopped) shell.remark("the services of this host are systemd's units: there are no containers here (systemctl status etcd)");
     return 1;
   }
   const verb = NAMES[given] ?? given;

@@ -1,10 +1,12 @@
-/** crontab(1): root's table of jobs, installed only when cron can read it. */
+/** crontab(1): a user's table of jobs, installed only when cron can read it. */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { CrontabError, parseCrontab } from "../../../ground/schedule/crontab.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { runEditor } from "./editors.ts";
 import { readOptions } from "./options.ts";
+import { currentUser } from "../../../ground/platform/rights/user.ts";
+import { writeMade } from "./made.ts";
 
 const OPTIONS = { valued: { "-u": [] }, plain: { "-l": [], "-e": [], "-r": [], "-i": [] } } as const;
 const USAGE = `usage: crontab [-u user] FILE     install FILE ("-": what is piped in)
@@ -18,7 +20,7 @@ const EMPTY = `# Each line: minute hour day-of-month month day-of-week command
 
 const crontab: ShellCommand = async (io, shell) => {
   const options = readOptions(io.argv, OPTIONS);
-  const user = options.value("-u") ?? "root";
+  const user = options.value("-u") ?? currentUser().name;
   if (options.unknown !== undefined || options.incomplete !== undefined || !/^[\w-]+$/.test(user)) {
     io.stderr.write(USAGE);
     return 1;
@@ -52,7 +54,7 @@ const crontab: ShellCommand = async (io, shell) => {
     const real = files.real(draft);
     const before = existsSync(table) ? readFileSync(table, "utf8") : EMPTY;
     if (!existsSync(table)) io.stderr.write(`no crontab for ${user} - using an empty one\n`);
-    writeFileSync(real, before);
+    writeMade(io, draft, Buffer.from(before));
     try {
       if ((await runEditor(io, shell, draft)) !== 0) {
         io.stderr.write("crontab: the editor failed\n");

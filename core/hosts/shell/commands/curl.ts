@@ -1,5 +1,4 @@
 /** curl and wget: HTTP and HTTPS between the hosts of a lab, with certificates, and etcd's releases from the lab itself. */
-import { readFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { trustedAuthorities } from "../../../programs/trusted-authorities.ts";
@@ -8,6 +7,7 @@ import { send, WebError } from "../web/request.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { writeMade } from "./made.ts";
 import { type Options, readOptions } from "./options.ts";
+import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 
 const OPTIONS = {
   valued: {

@@ -1,5 +1,4 @@
 /** date: the time of day, or another one by GNU's words: `-d '7 days ago'`, `-d @0`, `-r FILE`. Clocks of a lab are set by nobody. */
-import { statSync } from "node:fs";
 import { performance } from "node:perf_hooks";
 import { formatted } from "../../../programs/dates/format.ts";
 import { type Read, readDate } from "../../../programs/dates/read.ts";
@@ -8,6 +7,7 @@ import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { misuse } from "./misuse.ts";
 import { readOptions } from "./options.ts";
+import { statSync } from "../../../ground/platform/rights/fs.ts";
 
 /** @returns undefined where it is no date */
 export function timeOf(words: string, now: Date): Date | undefined {

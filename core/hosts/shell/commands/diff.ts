@@ -1,5 +1,4 @@
 /** diff as GNU's: line by line, in its normal form or with -u, and folder by folder with -r. */
-import { readdirSync } from "node:fs";
 import { posix } from "node:path";
 import { diffArrays } from "diff";
 import { fileError } from "../../../programs/text/file-errors.ts";
@@ -7,6 +6,7 @@ import type { Commands } from "./command.ts";
 import { patternOf } from "./find/file.ts";
 import { isFolder, statOf } from "./own-path.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
+import { readdirSync } from "../../../ground/platform/rights/fs.ts";
 
 const SPEC =
   "u U,unified: q,brief s,report-identical-files r,recursive N,new-file i,ignore-case w,ignore-all-space b,ignore-space-change " +

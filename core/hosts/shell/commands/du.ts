@@ -1,11 +1,11 @@
 /** du: what files and folders take of the disk, not how long they say they are: a log of etcd is made long before it is full. */
-import { readdirSync } from "node:fs";
 import type { Commands } from "./command.ts";
-import { ownStat, statOf } from "./own-path.ts";
+import { ownStat, statOf, whyAbsent } from "./own-path.ts";
 import { patternOf } from "./find/file.ts";
 import { bytesOf, shortSize } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import { readdirSync } from "../../../ground/platform/rights/fs.ts";
 
 const SPEC =
   "a,all apparent-size b,bytes B,block-size: c,total d,max-depth: D,dereference-args H h,human-readable si k m L,dereference P,no-dereference l,count-links S,separate-dirs s,summarize t,threshold: x,one-file-system 0,null exclude: ";
@@ -42,7 +42,7 @@ class Usage {
     const follows = call.has("L") || (level === 0 && (call.has("D") || call.has("H")));
     const stats = follows ? statOf(call.io, name) : ownStat(call.io, name);
     if (stats === undefined) {
-      if (level === 0) call.fail(`cannot access ${quoted(name)}: No such file or directory`);
+      if (level === 0) call.fail(`cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`);
       return 0;
     }
     if (this.excluded.some((one) => one.test(name) || one.test(name.slice(name.lastIndexOf("/") + 1)))) return 0;

@@ -18,7 +18,7 @@ async function read(io: ProgramIo, shell: ShellControl, file: string): Promise<B
 }
 
 function failure(error: unknown): string {
-  return String(error).includes("EISDIR") ? "Is a directory" : "No such file or directory";
+  return String(error).includes("EISDIR") ? "Is a directory" : String(error).includes("EACCES") ? "Permission denied" : "No such file or directory";
 }
 
 /** Where line `count` (from 0) begins; the end where there are fewer. */
@@ -138,7 +138,7 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
         seen.set(file, text.length);
       } catch (error) {
         const why = failure(error);
-        code = refuse(why.startsWith("No") ? `cannot open ${quoted(file)} for reading: ${why}` : `error reading ${quoted(file)}: ${why}`);
+        code = refuse(why !== "Is a directory" ? `cannot open ${quoted(file)} for reading: ${why}` : `error reading ${quoted(file)}: ${why}`);
         if (options.has("-F")) seen.set(file, 0);
       }
     }

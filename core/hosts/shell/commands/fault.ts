@@ -3,6 +3,7 @@ import { type DiskFaultKind, type FileFaultKind, hostFaultKinds, hostFaults, typ
 import { isLinkFault, type LinkFaultKind, linkFaultKinds, linkFaults } from "../../../lab/contract/link-faults/index.ts";
 import type { BitPlace, FaultDesk, ShellWorld } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
+import { asUser, ROOT } from "../../../ground/platform/rights/user.ts";
 
 /** A line of the usage; what does not fit before its column stands above it. */
 function usage(call: string, does: string): string {
@@ -173,4 +174,5 @@ function number(text: string | undefined, unit: string): number {
   return value;
 }
 
-export const commands: Commands = { fault };
+// it is the lab that does it, whoever asks
+export const commands: Commands = { fault: (io, shell) => asUser(ROOT, () => fault(io, shell)) };

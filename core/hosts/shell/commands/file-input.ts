@@ -1,6 +1,6 @@
 /** What a program reads under a name that it was given: a file of its host, piece by piece, or its own input. */
-import { createReadStream } from "node:fs";
 import type { ProgramIo } from "../../../programs/program.ts";
+import { createReadStream } from "../../../ground/platform/rights/fs.ts";
 
 const CHUNK_BYTES = 256 * 1024;
 

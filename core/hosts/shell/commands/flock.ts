@@ -1,11 +1,11 @@
 /** flock: one at a time. `flock FILE COMMAND`, `flock FILE -c LINE`, and `flock 9` for an open file of the script, which it keeps until that is closed. */
-import { closeSync, constants, openSync } from "node:fs";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileKey, lock, locked, unlock } from "../file-locks.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { misuse } from "./misuse.ts";
 import { type Options, readOptions } from "./options.ts";
+import { closeSync, constants, openSync } from "../../../ground/platform/rights/fs.ts";
 
 const OPTIONS = {
   valued: { "--timeout": ["-w", "--wait"], "--conflict-exit-code": ["-E"] },

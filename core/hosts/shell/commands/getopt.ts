@@ -36,15 +36,15 @@ export class Arguments {
   readonly given: Given[] = [];
 
   /**
-   * @param spec names of the options: `r,reverse` has two, `k,key:` takes a value, `backup::` may have one
-   * @param inFront none stands behind the first word: what follows is another program's
+   * @param spec names of the options: `r,reverse` has two, `k,key:` takes a value, `backup::` may have one. With `+` in front none
+   *   stands behind the first word: what follows is another program's
    */
   constructor(
     argv: readonly string[],
     readonly spec: string,
-    inFront = false,
   ) {
-    const table = tableOf(`${spec} help version`);
+    const inFront = spec.startsWith("+");
+    const table = tableOf(`${spec.slice(inFront ? 1 : 0)} help version`);
     const rest = [...argv];
     for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
       if (word === "--") {

@@ -1,5 +1,4 @@
 /** gzip, gunzip and zcat: files in place or in streams, with their modes and times. Packers of other kinds say that the lab has none. */
-import { chmodSync, createWriteStream, lstatSync, readdirSync, rmSync, type Stats, statSync, utimesSync } from "node:fs";
 import { posix } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { ProgramIo } from "../../../programs/program.ts";
@@ -10,6 +9,17 @@ import { fileInput, isInput } from "./file-input.ts";
 import { misuse } from "./misuse.ts";
 import { type Options, readOptions } from "./options.ts";
 import { unfollowed } from "./unfollowed.ts";
+import {
+  chmodSync,
+  createWriteStream,
+  keepOwner,
+  lstatSync,
+  readdirSync,
+  rmSync,
+  type Stats,
+  statSync,
+  utimesSync,
+} from "../../../ground/platform/rights/fs.ts";
 
 const LEVELS = ["-1", "-2", "-3", "-4", "-5", "-6", "-7", "-8", "-9"] as const;
 
@@ -217,6 +227,7 @@ class Gzip {
       rmSync(to, { force: true });
       throw error;
     }
+    keepOwner(to, stats);
     chmodSync(to, stats.mode & 0o7777);
     utimesSync(to, stats.atime, stats.mtime);
     if (!options.has("--keep")) rmSync(unfollowed(io, name));

@@ -1,11 +1,11 @@
 /** hostnamectl and timedatectl: they tell what a host is called and what time it has. Neither can be changed: the lab finds hosts by their names. */
-import { existsSync, readFileSync } from "node:fs";
 import { arch } from "node:os";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { type OptionTable, readOptions } from "./options.ts";
 import { RELEASE } from "./resources.ts";
 import { unitTime } from "./unit-status.ts";
+import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
 
 type Verb = (io: ProgramIo, shell: ShellControl, words: readonly string[]) => number;
 

@@ -1,19 +1,20 @@
 /** install: copies with a mode, as guides put programs into place: `install -m 755 etcd etcdctl /usr/local/bin/`. */
-import { chmodSync, copyFileSync, mkdirSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder } from "./made.ts";
 import { changedMode } from "./modes.ts";
-import { isFolder, ownPath, ownStat, statOf } from "./own-path.ts";
+import { isFolder, ownPath, ownStat, statOf, whyAbsent } from "./own-path.ts";
 import { keepBackup, waysOf, type Way } from "./targets.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import { chmodSync, chownSync, copyFileSync, mkdirSync, rmSync, utimesSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
+import { type Ids, idsOf } from "./chown.ts";
 
 const USUAL_MODE = "755";
 
 /** With all folders on the way; only the last one gets the mode. */
-function folder(call: Tool, name: string, mode: number): void {
+function folder(call: Tool, name: string, mode: number, { uid, gid }: Ids): void {
   const missing = [name];
   while (!isFolder(call.io, posix.dirname(missing[0]!))) missing.unshift(posix.dirname(missing[0]!));
   for (const one of missing) {
@@ -22,14 +23,15 @@ function folder(call: Tool, name: string, mode: number): void {
     if (call.has("v")) call.io.stdout.write(`install: creating directory '${one}'\n`);
   }
   chmodSync(call.io.path(name), mode);
+  chownSync(call.io.path(name), uid, gid);
 }
 
-async function file(call: Tool, { from, to }: Way, mode: number): Promise<void> {
+async function file(call: Tool, { from, to }: Way, mode: number, { uid, gid }: Ids): Promise<void> {
   const { io } = call;
   const source = statOf(io, from);
   // the programs of /usr/bin are no files of the tree
   const laidOver = source === undefined ? await call.bytes(from).catch(() => undefined) : undefined;
-  if (source === undefined && laidOver === undefined) return call.fail(`cannot stat ${quoted(from)}: No such file or directory`);
+  if (source === undefined && laidOver === undefined) return call.fail(`cannot stat ${quoted(from)}: ${whyAbsent(call.io, from)}`);
   if (source?.isDirectory() === true) return call.fail(`omitting directory ${quoted(from)}`);
   if (source !== undefined && ownStat(io, to)?.ino === source.ino) return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
   const kept = keepBackup(call, to);
@@ -40,6 +42,7 @@ async function file(call: Tool, { from, to }: Way, mode: number): Promise<void> 
     if (laidOver === undefined) copyFileSync(io.path(from), ownPath(io, to));
     else writeFileSync(ownPath(io, to), laidOver);
     chmodSync(ownPath(io, to), mode);
+    chownSync(ownPath(io, to), uid, gid);
     if (call.has("p") && source !== undefined) utimesSync(ownPath(io, to), source.atime, source.mtime);
     if (call.has("v")) io.stdout.write(`${isOld ? `removed ${quoted(to)}\n` : ""}${quoted(from)} -> ${quoted(to)}${kept}\n`);
   } catch (error) {
@@ -51,14 +54,15 @@ async function install(call: Tool): Promise<void> {
   const given = call.value("m") ?? USUAL_MODE;
   const mode = changedMode(given, 0, false, 0);
   if (mode === undefined) throw new Refusal(`invalid mode ‘${given}’`);
+  const ids = idsOf(call, call.value("o"), call.value("g"));
   if (call.has("d")) {
     if (call.words.length === 0) throw new Refusal("missing file operand", true);
-    for (const name of call.words) folder(call, name, mode);
+    for (const name of call.words) folder(call, name, mode, ids);
     return;
   }
   const target = call.value("t") ?? (call.words.length > 1 ? call.words.at(-1) : undefined);
   if (call.has("D") && target !== undefined) mkdirSync(call.io.path(call.has("t") ? target : posix.dirname(target)), { recursive: true });
-  for (const way of waysOf(call)) await file(call, way, mode);
+  for (const way of waysOf(call)) await file(call, way, mode, ids);
 }
 
 const SPEC =

@@ -20,8 +20,8 @@ const kubectl: ShellCommand = (io, shell) => {
   const rest = io.argv;
   const options = readOptions(rest, OPTIONS, 3);
   const [verb, pod, ...words] = options.words;
+  const run = shell.world.programs["kubectl"];
   if (verb !== "exec") {
-    const run = shell.world.programs["kubectl"];
     if (run !== undefined) return run(io);
     io.stderr.write("The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?\n");
     return Promise.resolve(1);
@@ -41,6 +41,7 @@ const kubectl: ShellCommand = (io, shell) => {
     return Promise.resolve(1);
   }
   const host = podHost(pod, shell.world);
+  if (host === undefined && run !== undefined) return run(io);
   if (host === undefined || (options.value("--namespace") ?? "default") !== "kube-system") {
     io.stderr.write(`Error from server (NotFound): pods "${pod}" not found\n`);
     return Promise.resolve(1);

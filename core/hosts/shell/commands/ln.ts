@@ -1,12 +1,12 @@
 /** ln: links, which name the release that is current, or stand for a certificate. */
-import { linkSync, realpathSync, rmSync, symlinkSync } from "node:fs";
 import { posix } from "node:path";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
-import { isFolder, ownPath, ownStat, targetFor } from "./own-path.ts";
+import { isFolder, ownPath, ownStat, targetFor, whyAbsent } from "./own-path.ts";
 import { agreed, keepBackup, TARGET_OPTIONS, waysOf, type Way } from "./targets.ts";
 import { type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import { linkSync, realpathSync, rmSync, symlinkSync } from "../../../ground/platform/rights/fs.ts";
 
 /** The way from the link's folder to its target. */
 function relative(call: Tool, target: string, link: string): string {
@@ -20,7 +20,7 @@ async function one(call: Tool, { from, to }: Way): Promise<void> {
   const symbolic = call.has("s");
   const kind = symbolic ? "symbolic link" : "hard link";
   const source = ownStat(io, from);
-  if (!symbolic && source === undefined) return call.fail(`failed to access ${quoted(from)}: No such file or directory`);
+  if (!symbolic && source === undefined) return call.fail(`failed to access ${quoted(from)}: ${whyAbsent(call.io, from)}`);
   if (!symbolic && source?.isDirectory() === true) return call.fail(`${from}: hard link not allowed for directory`);
   const there = ownStat(io, to);
   let kept = "";

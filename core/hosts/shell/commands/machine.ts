@@ -1,7 +1,6 @@
-/** hostname, whoami, clear, history, sudo and env; and the names of all commands that tell of a machine. */
+/** hostname, clear, history and env; and the names of all commands that tell of a machine. */
 import { quote } from "../language/quote.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { existsSync } from "node:fs";
 import { availableParallelism, loadavg, uptime as upFor } from "node:os";
 
 const say =
@@ -54,38 +53,6 @@ const uptime: ShellCommand = (io) => {
   return Promise.resolve(0);
 };
 
-/** Programs run as root here, and every file is root's: there is nobody to give one to. */
-const chown: ShellCommand = (io, shell) => {
-  const [owner = "", ...files] = io.argv.filter((word) => !word.startsWith("-"));
-  if (files.length === 0) {
-    io.stderr.write(`chown: missing operand${owner === "" ? "" : ` after ‘${owner}’`}\nTry 'chown --help' for more information.\n`);
-    return Promise.resolve(1);
-  }
-  const missing = files.filter((file) => !existsSync(io.path(file)));
-  for (const file of missing) io.stderr.write(`chown: cannot access '${file}': No such file or directory\n`);
-  if (missing.length < files.length && !/^(?:root|0)?(?::(?:root|0)?)?$/.test(owner))
-    shell.remark(`left the files to root, as whom etcd runs on this host; where it runs as its own user, ${owner} is what it needs`);
-  return Promise.resolve(missing.length === 0 ? 0 : 1);
-};
-
-const sudo: ShellCommand = (io, shell) => {
-  const words = [...io.argv];
-  while (words[0]?.startsWith("-")) {
-    const flag = words.shift()!;
-    if (flag === "-u" || flag === "-g") words.shift();
-  }
-  if (words.length === 0) {
-    io.stderr.write("usage: sudo command\n");
-    return Promise.resolve(1);
-  }
-  const env: Record<string, string> = {};
-  while (/^[A-Za-z_]\w*=/.test(words[0] ?? "")) {
-    const word = words.shift()!;
-    env[word.slice(0, word.indexOf("="))] = word.slice(word.indexOf("=") + 1);
-  }
-  return shell.runLine(words.map(quote).join(" "), io, env);
-};
-
 const env: ShellCommand = async (io) => {
   const words = [...io.argv];
   const away: string[] = [];
@@ -129,12 +96,9 @@ export const commands: Commands = {
   hostname: (io, shell) => say((its) => `${io.argv.includes("-i") || io.argv.includes("-I") ? its.host.address : its.host.name}\n`)(io, shell),
   // the lab's files lie on a machine that stays up
   sync: say(() => ""),
-  whoami: say(() => "root\n"),
   clear: say(() => "\x1b[H\x1b[2J\x1b[3J"),
   history,
-  sudo,
   env,
-  chown,
   nohup: starter([]),
   nice: starter(["-n"]),
   uptime,

@@ -1,6 +1,6 @@
 /** New files and folders get what the umask leaves of their modes. */
-import { chmodSync, closeSync, existsSync, fchmodSync, mkdirSync, openSync, writeSync } from "node:fs";
 import type { ProgramIo } from "../../../programs/program.ts";
+import { chmodSync, closeSync, existsSync, mkdirSync, openSync, writeSync } from "../../../ground/platform/rights/fs.ts";
 
 /** What programs make, where a shell says nothing else. */
 const USUAL_MASK = 0o022;
@@ -15,7 +15,7 @@ export function openMade(io: ProgramIo, name: string, flags: string, mode = 0o66
   const isNew = !existsSync(path);
   const file = openSync(path, flags, mode);
   // the lab's own process has a mask, too
-  if (isNew) fchmodSync(file, mode & ~maskOf(io));
+  if (isNew) chmodSync(path, mode & ~maskOf(io));
   return file;
 }
 

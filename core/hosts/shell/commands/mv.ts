@@ -1,12 +1,12 @@
 /** mv: a kubelet's manifests and data folders change their place by it, so it refuses what the real one refuses, too. */
-import { cpSync, renameSync, rmSync } from "node:fs";
 import { sep } from "node:path";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
-import { ownPath, ownStat } from "./own-path.ts";
+import { ownPath, ownStat, whyAbsent } from "./own-path.ts";
 import { keepBackup, mayReplace, TARGET_OPTIONS, waysOf, type Way } from "./targets.ts";
 import { type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import { cpSync, renameSync, rmSync } from "../../../ground/platform/rights/fs.ts";
 
 /** A mounted folder of a container may lie on another file system. */
 function move(from: string, to: string): void {
@@ -22,7 +22,7 @@ function move(from: string, to: string): void {
 async function one(call: Tool, { from, to }: Way): Promise<void> {
   const { io } = call;
   const [source, there] = [ownStat(io, from), ownStat(io, to)];
-  if (source === undefined) return call.fail(`cannot stat ${quoted(from)}: No such file or directory`);
+  if (source === undefined) return call.fail(`cannot stat ${quoted(from)}: ${whyAbsent(call.io, from)}`);
   const [own, target] = [ownPath(io, from), ownPath(io, to)];
   if (own === target || (there !== undefined && !source.isDirectory() && source.ino === there.ino && source.dev === there.dev)) {
     return call.fail(

@@ -1,7 +1,7 @@
 /** ping, nc, ss, netstat, ip and getent: hosts as seen from one of them, and who listens where. */
 import { connect } from "node:net";
 import type { ProcessRow } from "../world.ts";
-import { accounts } from "./accounts.ts";
+import { Accounts } from "../accounts.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { readOptions } from "./options.ts";
 
@@ -173,7 +173,7 @@ const ip: ShellCommand = (io, shell) => {
 const getent: ShellCommand = (io, shell) => {
   const [database, name] = io.argv;
   if (database === "passwd" || database === "group") {
-    const rows = accounts(shell, database).filter((row) => name === undefined || row[0] === name || row[2] === name);
+    const rows = new Accounts(shell.host.files).rows(database).filter((row) => name === undefined || row[0] === name || row[2] === name);
     io.stdout.write(rows.map((row) => `${row.join(":")}\n`).join(""));
     return Promise.resolve(rows.length > 0 ? 0 : 2);
   }

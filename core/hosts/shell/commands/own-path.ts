@@ -1,8 +1,8 @@
 /** Files by their own names: a link is itself there, and not what it leads to. */
-import { lstatSync, type Stats, readlinkSync, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
+import { lstatSync, type Stats, readlinkSync, statSync } from "../../../ground/platform/rights/fs.ts";
 
 /** @returns the real path */
 export function ownPath(io: ProgramIo, name: string): string {
@@ -18,6 +18,16 @@ export function ownStat(io: ProgramIo, name: string): Stats | undefined {
 /** What the name leads to. */
 export function statOf(io: ProgramIo, name: string): Stats | undefined {
   return seen(() => statSync(io.path(name), { throwIfNoEntry: false }));
+}
+
+/** Why {@link statOf} has found nothing. */
+export function whyAbsent(io: ProgramIo, name: string): string {
+  try {
+    statSync(io.path(name));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EACCES") return "Permission denied";
+  }
+  return "No such file or directory";
 }
 
 export const isFolder = (io: ProgramIo, name: string): boolean => statOf(io, name)?.isDirectory() === true;

@@ -1,8 +1,8 @@
 /** Files as they come, piece by piece, with what is laid over a host's own. */
-import { closeSync, openSync, readSync } from "node:fs";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellControl } from "./command.ts";
 import { endlessDevice } from "./devices.ts";
+import { closeSync, openSync, readSync } from "../../../ground/platform/rights/fs.ts";
 
 const PIECE_BYTES = 256 * 1024;
 

@@ -8,7 +8,7 @@ export function allProcesses(shell: ShellControl): ProcessRow[] {
   return [
     { pid: 1, user: "root", state: "Ss", startedAt: host.processes()[0]?.startedAt ?? Date.now(), command: "/sbin/init" },
     ...host.processes(),
-    ...processes.list().map(({ process, line, startedAt }) => ({ pid: process.pid, user: "root", state: "S", startedAt, command: line })),
+    ...processes.list().map(({ process, line, startedAt }) => ({ pid: process.pid, user: process.user.name, state: "S", startedAt, command: line })),
   ];
 }
 

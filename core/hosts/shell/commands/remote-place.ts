@@ -1,8 +1,8 @@
 /** `m2:/root/a.db`: a file on a host of the lab, as scp and rsync name them. */
-import { statSync } from "node:fs";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
 import type { ShellControl } from "./command.ts";
+import { statSync } from "../../../ground/platform/rights/fs.ts";
 
 export interface Place {
   readonly host: ShellHost;

@@ -1,12 +1,12 @@
 /** rm and rmdir. */
-import { readdirSync, rmdirSync, type Stats, unlinkSync } from "node:fs";
 import { posix } from "node:path";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
-import { ownPath, ownStat } from "./own-path.ts";
+import { ownPath, ownStat, whyAbsent } from "./own-path.ts";
 import { agreed } from "./targets.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import { readdirSync, rmdirSync, type Stats, unlinkSync } from "../../../ground/platform/rights/fs.ts";
 
 const kindOf = (stats: Stats): string =>
   stats.isDirectory() ? "directory" : stats.isSymbolicLink() ? "symbolic link" : stats.size === 0 ? "regular empty file" : "regular file";
@@ -16,7 +16,7 @@ async function remove(call: Tool, name: string): Promise<void> {
   const stats = ownStat(io, name);
   const asks = call.last("f", "i", "I") === "i" || (call.last("f", "interactive") === "interactive" && /^(always|yes)?$/.test(call.value("interactive") ?? ""));
   if (stats === undefined) {
-    if (!call.has("f")) call.fail(`cannot remove ${quoted(name)}: No such file or directory`);
+    if (!call.has("f")) call.fail(`cannot remove ${quoted(name)}: ${whyAbsent(call.io, name)}`);
     return;
   }
   const path = ownPath(io, name);

@@ -1,10 +1,24 @@
 /** rsync within a host and between two: only what differs in size or time is copied; a slash behind a source means what is in it. */
-import { chmodSync, copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, type Stats, symlinkSync, utimesSync } from "node:fs";
 import { join, posix } from "node:path";
 import type { Commands, ShellCommand } from "./command.ts";
 import { patternOf } from "./find/file.ts";
 import { readOptions } from "./options.ts";
 import { isFolder, locate, type Place } from "./remote-place.ts";
+import {
+  chmodSync,
+  copyFileSync,
+  keepOwner,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  type Stats,
+  symlinkSync,
+  utimesSync,
+} from "../../../ground/platform/rights/fs.ts";
+import { Accounts, type Database } from "../accounts.ts";
 
 const OPTIONS = {
   valued: { "--rsh": ["-e"], "--exclude": [], "--include": [], "--bwlimit": [], "--timeout": [] },
@@ -86,6 +100,13 @@ const rsync: ShellCommand = (io, shell) => {
     if (there.size !== own.size) return false;
     return options.has("--checksum") ? readFileSync(from).equals(readFileSync(to)) : Math.floor(there.mtimeMs / 1000) === Math.floor(own.mtimeMs / 1000);
   };
+  // by their names: another host may number its users otherwise
+  const [senders, receivers] = [new Accounts(places[0]!.host.files), new Accounts(target.host.files)];
+  const give = (to: string, { uid, gid }: Stats): void => {
+    const id = (database: Database, own: number, wanted: boolean): number =>
+      archive || wanted ? (receivers.id(database, senders.name(database, own)) ?? own) : -1;
+    keepOwner(to, { uid: id("passwd", uid, options.has("--owner")), gid: id("group", gid, options.has("--group")) });
+  };
   /** @param path below the target, as it is listed */
   const copy = (from: string, to: string, path: string): void => {
     const own = lstatSync(from);
@@ -103,6 +124,7 @@ const rsync: ShellCommand = (io, shell) => {
       if (there === undefined && !dry) mkdirSync(to);
       copyInto(from, to, path);
       if (dry) return;
+      give(to, own);
       if (perms) chmodSync(to, own.mode);
       if (times) utimesSync(to, own.atime, own.mtime);
     } else {
@@ -114,6 +136,7 @@ const rsync: ShellCommand = (io, shell) => {
         copyFileSync(from, to);
         if (times) utimesSync(to, own.atime, own.mtime);
       }
+      if (!dry) give(to, own);
       if (perms && !dry) chmodSync(to, own.mode);
     }
   };

@@ -1,9 +1,9 @@
 /** scp between the hosts of a lab, files and (with -r) folders: `scp m2:/root/a.db .`, `scp a.db m1:/root/ m3:/tmp`-like lists of sources. */
-import { cpSync, existsSync, mkdirSync } from "node:fs";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { readOptions } from "./options.ts";
 import { isFolder, locate, type Place } from "./remote-place.ts";
+import { cpSync, existsSync, mkdirSync } from "../../../ground/platform/rights/fs.ts";
 
 const OPTIONS = {
   valued: { "-P": [], "-i": [], "-o": [], "-l": [], "-F": [] },

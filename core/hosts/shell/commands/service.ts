@@ -1,7 +1,7 @@
 /** service NAME ACTION: the older way to the same service manager. */
 import { UnitError } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { act, status, told, unitName } from "./systemctl.ts";
+import { act, lacksRights, status, told, unitName } from "./systemctl.ts";
 
 const service: ShellCommand = async (io, shell) => {
   const [name, action] = io.argv;
@@ -21,6 +21,7 @@ const service: ShellCommand = async (io, shell) => {
     case "restart":
     case "--full-restart":
     case "force-reload":
+      if (lacksRights(io, action, name)) return 1;
       try {
         await act(shell.host, action === "start" || action === "stop" ? action : "restart", name, io);
         return 0;

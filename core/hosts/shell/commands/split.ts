@@ -1,11 +1,11 @@
 /** split and csplit: one file made into several. */
-import { unlinkSync } from "node:fs";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { writeMade } from "./made.ts";
 import { bytesOf } from "./sizes.ts";
 import { linesOf, Refusal, type Tool, tool } from "./tool.ts";
 import { named, quoted } from "./quoted.ts";
+import { unlinkSync } from "../../../ground/platform/rights/fs.ts";
 
 const SPEC =
   "a,suffix-length: additional-suffix: b,bytes: C,line-bytes: d,numeric-suffixes:: x,hex-suffixes:: e,elide-empty-files l,lines: n,number: t,separator: verbose";

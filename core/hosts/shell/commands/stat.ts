@@ -1,10 +1,9 @@
 /** stat as GNU's: what a file is, whole or by a format (`stat -c '%a %U %n' FILE`), which scripts ask modes and times by. */
 import type { Stats } from "node:fs";
 import type { FsStat } from "just-bash";
-import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands } from "./command.ts";
 import { modeText } from "./ls/long.ts";
-import { ownStat, statOf } from "./own-path.ts";
+import { ownStat, statOf, whyAbsent } from "./own-path.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 
@@ -21,10 +20,9 @@ Change: %z
 const TERSE = "%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %W %o\n";
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", "\\": "\\", '"': '"', "0": "\0" };
 
-type Looked = FsStat & Pick<Stats, "ino" | "nlink" | "dev" | "blocks" | "atimeMs" | "ctimeMs" | "birthtimeMs">;
+type Looked = FsStat & Pick<Stats, "ino" | "nlink" | "dev" | "blocks" | "atimeMs" | "ctimeMs" | "birthtimeMs"> & Record<"u" | "g" | "U" | "G", string>;
 
-/** Everybody is root on a host of a lab, as `ls -l` shows it too. */
-function look(io: ProgramIo, path: string, known: FsStat, follow: boolean): Looked {
+function look({ io, accounts }: Tool, path: string, known: FsStat, follow: boolean): Looked {
   const real = (follow ? statOf : ownStat)(io, path);
   const time = known.mtime.getTime();
   // what is laid over the host's files has no inode
@@ -37,7 +35,9 @@ function look(io: ProgramIo, path: string, known: FsStat, follow: boolean): Look
     ctimeMs: time,
     birthtimeMs: time,
   };
-  return { ...known, ino, nlink, dev, blocks, atimeMs, ctimeMs, birthtimeMs };
+  const { uid = 0, gid = 0 } = real ?? {};
+  const owner = { u: String(uid), g: String(gid), U: accounts.name("passwd", uid, "UNKNOWN"), G: accounts.name("group", gid, "UNKNOWN") };
+  return { ...known, ...owner, ino, nlink, dev, blocks, atimeMs, ctimeMs, birthtimeMs };
 }
 
 const stamp = (ms: number): string =>
@@ -72,14 +72,14 @@ function directive(letter: string, name: string, target: string, file: Looked): 
       return ((file.isDirectory ? 0o40000 : file.isSymbolicLink ? 0o120000 : 0o100000) | (file.mode & 0o7777)).toString(16);
     case "F":
       return kindOf(file);
-    case "g":
-    case "u":
     case "t":
     case "T":
       return "0";
     case "G":
     case "U":
-      return "root";
+    case "g":
+    case "u":
+      return file[letter];
     case "h":
       return String(file.nlink);
     case "i":
@@ -136,8 +136,8 @@ async function stat(call: Tool): Promise<void> {
   for (const name of call.words) {
     const path = shell.fileSystem.resolvePath(io.cwd, name);
     const known = await (follow ? shell.fileSystem.stat(path) : shell.fileSystem.lstat(path)).catch(() => undefined);
-    if (known === undefined) call.fail(`cannot statx ${quoted(name)}: No such file or directory`);
-    else io.stdout.write(formatted(format, name, known.isSymbolicLink ? await shell.fileSystem.readlink(path) : "", look(io, path, known, follow)));
+    if (known === undefined) call.fail(`cannot statx ${quoted(name)}: ${whyAbsent(call.io, name)}`);
+    else io.stdout.write(formatted(format, name, known.isSymbolicLink ? await shell.fileSystem.readlink(path) : "", look(call, path, known, follow)));
   }
 }
 

@@ -1,6 +1,7 @@
 /** step: raft by hand. Its clocks stand still and its messages wait until one lets them go, in whichever order, or loses them. */
 import type { ShellWorld, StepDesk } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
+import { asUser, ROOT } from "../../../ground/platform/rights/user.ts";
 
 const USAGE = `step: raft by hand
   step on               clocks stand still, messages wait
@@ -70,4 +71,5 @@ function hostNamed(world: ShellWorld, name: string): string {
   return host.name;
 }
 
-export const commands: Commands = { step };
+// it is the lab that does it, whoever asks
+export const commands: Commands = { step: (io, shell) => asUser(ROOT, () => step(io, shell)) };

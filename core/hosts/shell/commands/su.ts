@@ -1,68 +1,77 @@
-/** su and runuser: a shell or a line as another user. Everybody is root on a host: what changes is the home, and the variables that name the user. */
-import { accounts } from "./accounts.ts";
-import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { misuse } from "./misuse.ts";
-import { readOptions } from "./options.ts";
-
-const SU = {
-  valued: { "--command": ["-c", "--session-command"], "--shell": ["-s"] },
-  plain: { "--login": ["-l"], "--preserve-environment": ["-p", "-m"], "--pty": ["-P"] },
-} as const;
-const RUNUSER = { valued: { ...SU.valued, "--user": ["-u"] }, plain: SU.plain } as const;
-
-interface User {
-  readonly name: string;
-  readonly home: string;
-  readonly shell: string;
-}
-
-function userNamed(shell: ShellControl, name: string): User | undefined {
-  const row = accounts(shell, "passwd").find((one) => one[0] === name);
-  return row === undefined ? undefined : { name, home: row[5] ?? "/", shell: row[6] || "/bin/sh" };
-}
-
-function environmentOf(user: User, shell: string, named: boolean): Record<string, string> {
-  return { HOME: user.home, SHELL: shell, ...(named ? { USER: user.name, LOGNAME: user.name } : {}) };
-}
+/** su, runuser and sudo: a shell or a command as another user. Nobody has a password, and everybody may. */
+import { asUser, type User } from "../../../ground/platform/rights/user.ts";
+import { userVariables } from "../accounts.ts";
+import { quote } from "../language/quote.ts";
+import type { Commands } from "./command.ts";
+import { Refusal, type Tool, tool } from "./tool.ts";
 
 /** A login begins at home. */
 const LOGIN = 'cd "$HOME" 2> /dev/null || echo "$0: warning: cannot change directory to $HOME: No such file or directory" >&2; exec "$@"';
 
-const become =
-  (program: "su" | "runuser"): ShellCommand =>
-  async (io, shell) => {
-    const refuse = (why: string): number => {
-      io.stderr.write(why);
-      return 1;
-    };
-    const start = async (command: readonly string[], environment: Readonly<Record<string, string>>, bare = false): Promise<number> =>
-      (await io.spawn?.(command, environment, { bare })) ?? 127;
-    // with a user in front, `runuser` starts a program and no shell
-    const direct = program === "runuser" && /^(-u|--user)/.test(io.argv[0] ?? "");
-    const options = readOptions(io.argv, program === "su" ? SU : RUNUSER, direct ? 1 : undefined);
-    const misused = misuse(program, options);
-    if (misused !== undefined) return refuse(misused);
-    const words = options.words[0] === "-" ? options.words.slice(1) : options.words;
-    const name = options.value("--user") ?? words[0] ?? "root";
-    const user = userNamed(shell, name);
-    if (user === undefined) return refuse(`${program}: user ${name} does not exist or the user entry does not contain all the required fields\n`);
-    if (direct) return words.length === 0 ? refuse("runuser: no command was specified\n") : start(words, { HOME: user.home, USER: name, LOGNAME: name });
-    const own = options.value("--shell") ?? user.shell;
-    if (/\/(nologin|false)$/.test(own)) {
-      if (own.endsWith("/nologin")) io.stdout.write("This account is currently not available.\n");
-      return 1;
-    }
-    const line = options.value("--command");
-    if (line === undefined && name === "root" && words.length < 2 && shell.interactive && io.stdinIsTerminal) {
-      shell.enter(shell.host);
-      return 0;
-    }
-    const inner = ["bash", ...(line === undefined ? [] : ["-c", line]), ...words.slice(1)];
-    if (options.has("--login") || options.words[0] === "-") {
-      const { TERM = "dumb", PATH = "/usr/bin:/bin" } = io.env;
-      return start(["bash", "-c", LOGIN, program, ...inner], { TERM, PATH, ...environmentOf(user, own, true) }, true);
-    }
-    return start(inner, options.has("--preserve-environment") ? {} : environmentOf(user, own, name !== "root"));
-  };
+async function start({ io }: Tool, user: User, command: readonly string[], environment: Readonly<Record<string, string>>, bare = false): Promise<number> {
+  return (await asUser(user, () => io.spawn?.(command, environment, { bare }))) ?? 127;
+}
 
-export const commands: Commands = { su: become("su"), runuser: become("runuser") };
+/** At a terminal, the next lines are that user's. @returns whether there is one */
+function entered({ io, shell }: Tool, user: User): boolean {
+  if (!shell.interactive || !io.stdinIsTerminal) return false;
+  shell.enter(shell.host, user);
+  return true;
+}
+
+function su(call: Tool): Promise<number> | number {
+  const { io } = call;
+  const words = call.words[0] === "-" ? call.words.slice(1) : call.words;
+  const name = call.value("u") ?? words[0] ?? "root";
+  const user = call.accounts.user(name) && call.accounts.login(name);
+  if (user === undefined) throw new Refusal(`user ${name} does not exist or the user entry does not contain all the required fields`);
+  if (call.has("u")) {
+    if (words.length === 0) throw new Refusal("no command was specified");
+    return start(call, user, words, userVariables(user));
+  }
+  const SHELL = call.value("s") ?? user.shell;
+  if (/\/(nologin|false)$/.test(SHELL)) {
+    if (SHELL.endsWith("/nologin")) io.stdout.write("This account is currently not available.\n");
+    return 1;
+  }
+  const line = call.value("c");
+  if (line === undefined && words.length < 2 && entered(call, user)) return 0;
+  const inner = ["bash", ...(line === undefined ? [] : ["-c", line]), ...words.slice(1)];
+  const own = { ...userVariables(user), SHELL };
+  if (!call.has("l") && call.words[0] !== "-") return start(call, user, inner, call.has("p") ? {} : own);
+  const { TERM = "dumb", PATH = "/usr/bin:/bin" } = io.env;
+  return start(call, user, ["bash", "-c", LOGIN, call.name, ...inner], { TERM, PATH, ...own }, true);
+}
+
+function sudo(call: Tool): Promise<number> | number {
+  const { words, accounts } = call;
+  const name = call.value("u")?.replace(/^#/, "") ?? "root";
+  // as for chown: guides take this user for granted
+  const passedOver = name === "etcd" && accounts.login(name) === undefined;
+  if (passedOver) call.shell.remark("ran it as root: this host has no account etcd; useradd -r etcd adds it");
+  const found = accounts.login(passedOver ? "root" : name);
+  if (found === undefined) throw new Refusal(`unknown user ${name}`);
+  const gid = call.has("g") && !passedOver ? accounts.id("group", call.value("g")!) : found.gid;
+  if (gid === undefined) throw new Refusal(`unknown group ${call.value("g")!}`);
+  const user = gid === found.gid ? found : { ...found, gid, groups: [gid, ...found.groups] };
+  const env = userVariables(user);
+  while (/^[A-Za-z_]\w*=/.test(words[0] ?? "")) {
+    const [variable, value] = words.shift()!.split(/=(.*)/s);
+    env[variable!] = value!;
+  }
+  if (words.length > 0) return start(call, user, ["bash", "-c", words.map(quote).join(" ")], env);
+  if (call.has("i") || call.has("s")) return entered(call, user) ? 0 : start(call, user, ["bash"], env);
+  if (call.has("v") || call.has("k")) return 0;
+  call.io.stderr.write("usage: sudo command\n");
+  return 1;
+}
+
+const SU = "c,command,session-command: s,shell: l,login p,m,preserve-environment P,pty";
+const SUDO = "+u,user: g,group: i,login s,shell E preserve-env:: H,set-home n,non-interactive S,stdin A,askpass P,preserve-groups p,prompt: k v,validate";
+
+export const commands: Commands = {
+  su: tool("su", SU, su),
+  // with a user in front it starts a program, whose options are its own
+  runuser: (io, shell) => tool("runuser", `${/^(-u|--user)/.test(io.argv[0] ?? "") ? "+" : ""}${SU} u,user:`, su)(io, shell),
+  sudo: tool("sudo", SUDO, sudo),
+};

@@ -1,10 +1,10 @@
 /** systemctl edit and revert: drop-ins written in an editor, and taken away again. */
-import { existsSync, mkdirSync, readFileSync, rmdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ShellHost, UnitError } from "../world.ts";
 import type { ShellControl } from "./command.ts";
 import { runEditor } from "./editors.ts";
+import { existsSync, mkdirSync, readFileSync, rmdirSync, readdirSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 
 const MARK = "### Edits below this comment will be discarded";
 

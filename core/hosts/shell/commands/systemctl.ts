@@ -6,6 +6,7 @@ import { readOptions } from "./options.ts";
 import { editUnit, revertUnit } from "./systemctl-edit.ts";
 import { fileState, listFiles, listTimers, listUnits, show } from "./systemctl-lists.ts";
 import { journalText, staleWarning, statusBlock } from "./unit-status.ts";
+import { currentUser } from "../../../ground/platform/rights/user.ts";
 
 const OPTIONS = {
   valued: {
@@ -63,6 +64,7 @@ const systemctl: ShellCommand = async (io, shell) => {
     io.stderr.write(VERBS.has(verb) ? "Too few arguments.\n" : `Unknown command verb '${verb}'.\n`);
     return 1;
   }
+  if (!/^(list-|is-|get-|status|show|cat)/.test(verb) && lacksRights(io, verb, names[0])) return 1;
   const type = options.value("--type");
   const wanted = options.value("--state");
   const matches = (name: string): boolean =>
@@ -196,6 +198,13 @@ const systemctl: ShellCommand = async (io, shell) => {
       return 1;
   }
 };
+
+/** Only root changes units; others are told so. */
+export function lacksRights(io: ProgramIo, verb: string, name: string | undefined): boolean {
+  if (currentUser().uid === 0) return false;
+  io.stderr.write(`Failed to ${name === undefined ? verb : `${verb} ${unitName(name)}`}: Access denied\n`);
+  return true;
+}
 
 const VERBS = new Set(
   "start stop restart reload reload-or-restart try-restart condrestart enable disable mask unmask edit revert is-active is-failed is-enabled cat show kill".split(

@@ -1,5 +1,4 @@
 /** systemd-run: a command as a unit of its own, now or by a timer. The unit is a file in /run/systemd/transient, and gone when it has ended. */
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { pause } from "../../../ground/platform/pause.ts";
 import { CalendarError, parseCalendar } from "../../../ground/schedule/calendar.ts";
@@ -7,6 +6,8 @@ import { parseSpan } from "../../../ground/schedule/time-span.ts";
 import { UnitError } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { Arguments, Refusal } from "./getopt.ts";
+import { mkdirSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
+import { tool } from "./tool.ts";
 
 const FOLDER = "/run/systemd/transient";
 /** of those that it waits for, ms */
@@ -96,7 +97,7 @@ async function end({ host }: ShellControl, name: string, signal: AbortSignal): P
 
 async function run(io: ProgramIo, shell: ShellControl): Promise<number> {
   const { services } = shell.host;
-  const options = new Arguments(io.argv, OPTIONS, true);
+  const options = new Arguments(io.argv, `+${OPTIONS}`);
   const command = options.words;
   const absent = ABSENT.find((one) => options.has(one));
   if (absent !== undefined) throw new Refusal(`the lab has no ${absent.length > 1 ? "--" : "-"}${absent}`, true);
@@ -139,4 +140,9 @@ const systemdRun: ShellCommand = async (io, shell) => {
   }
 };
 
-export const commands: Commands = { "systemd-run": systemdRun };
+const notify = tool("systemd-notify", "ready status: pid:: no-block", (call) => {
+  if (call.io.env["NOTIFY_SOCKET"] === undefined) throw new Refusal("No status data could be sent: $NOTIFY_SOCKET was not set");
+  if (call.has("ready") || call.words.includes("READY=1")) call.shell.host.notifyReady?.(call.io);
+});
+
+export const commands: Commands = { "systemd-notify": notify, "systemd-run": systemdRun };

@@ -1,10 +1,10 @@
 /** What cp, mv and ln have in common: where files go, what is asked before they replace others, and what is kept of those. */
-import { renameSync, type Stats } from "node:fs";
 import { posix } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { isFolder, ownPath, ownStat, statOf } from "./own-path.ts";
 import { Refusal, type Tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import { renameSync, type Stats } from "../../../ground/platform/rights/fs.ts";
 
 export const TARGET_OPTIONS = "b backup:: S,suffix: f,force i,interactive n,no-clobber t,target-directory: T,no-target-directory v,verbose u,update";
 

@@ -6,6 +6,7 @@ import { endlessDevice } from "./devices.ts";
 import { Arguments, Refusal } from "./getopt.ts";
 import { piecesOf } from "./pieces.ts";
 import { named } from "./quoted.ts";
+import { Accounts } from "../accounts.ts";
 
 export { Refusal } from "./getopt.ts";
 
@@ -14,6 +15,7 @@ const ENDLESS_BYTES = 1024 * 1024;
 
 export class Tool extends Arguments {
   code = 0;
+  readonly accounts: Accounts;
 
   constructor(
     readonly name: string,
@@ -23,6 +25,7 @@ export class Tool extends Arguments {
     private readonly trouble: number,
   ) {
     super(io.argv, spec);
+    this.accounts = new Accounts(shell.host.files);
   }
 
   /** Says what is wrong, and goes on. */
@@ -117,7 +120,7 @@ const TWICE: ReadonlySet<string> = new Set(["cmp", "diff"]);
 
 function help(name: string, spec: string): string {
   const options = spec
-    .split(" ")
+    .split(/[ +]/)
     .filter((one) => one !== "")
     .map(
       (one) =>

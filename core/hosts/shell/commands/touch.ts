@@ -1,5 +1,4 @@
 /** touch: files that are there, and since when; `-d '8 days ago'` tries out what a clean-up script takes away. */
-import { closeSync, lutimesSync, utimesSync } from "node:fs";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { timeOf } from "./date.ts";
@@ -7,6 +6,7 @@ import { openMade } from "./made.ts";
 import { ownPath, ownStat, statOf } from "./own-path.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import { closeSync, lutimesSync, utimesSync } from "../../../ground/platform/rights/fs.ts";
 
 /** [[CC]YY]MMDDhhmm[.ss], in UTC as everywhere in a lab */
 function stampOf(text: string): Date | undefined {

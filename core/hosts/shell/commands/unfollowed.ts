@@ -1,7 +1,7 @@
 /** A name itself, where it is a link: `ProgramIo.path` gives what it leads to. */
-import { lstatSync } from "node:fs";
 import { join, posix } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
+import { lstatSync } from "../../../ground/platform/rights/fs.ts";
 
 /** @returns the real path of `name`, with links followed in its folders alone */
 export function unfollowed(io: ProgramIo, name: string): string {

@@ -1,10 +1,10 @@
 /** watch: the same command again and again; and less, to look through what is longer than the terminal. */
-import { existsSync, readFileSync } from "node:fs";
 import { quote } from "../language/quote.ts";
 import { formatted } from "../../../programs/dates/format.ts";
 import { page } from "../text-editor/pager.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { readOptions } from "./options.ts";
+import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
 
 const WATCH = {
   valued: { "--interval": ["-n"] },

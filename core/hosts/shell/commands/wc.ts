@@ -1,10 +1,10 @@
 /** wc: lines, words, characters and bytes. */
-import { statSync } from "node:fs";
 import { textWidth } from "../editor/width.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { linesOf, Refusal, type Tool, tool } from "./tool.ts";
 import { named } from "./quoted.ts";
+import { statSync } from "../../../ground/platform/rights/fs.ts";
 
 const COLUMNS = ["l", "w", "m", "c", "L"] as const;
 type Counts = Readonly<Record<(typeof COLUMNS)[number], number>>;

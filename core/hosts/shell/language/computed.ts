@@ -1,6 +1,7 @@
 /** Variables that a shell works out when somebody reads them. */
 import { sumOf } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
+import { currentUser } from "../../../ground/platform/rights/user.ts";
 
 export function computed(shell: Shell): void {
   const { variables } = shell;
@@ -24,13 +25,13 @@ export function computed(shell: Shell): void {
   text("BASH", () => "/bin/bash");
   text("HOSTTYPE", () => "x86_64");
   text("OSTYPE", () => "linux-gnu");
-  text("UID", () => 0);
-  text("EUID", () => 0);
+  text("UID", () => currentUser().uid);
+  text("EUID", () => currentUser().uid);
   text("PPID", () => 1);
   text("SHELLOPTS", () => [...shell.options].sort().join(":"));
   text("BASHOPTS", () => [...shell.shopts].sort().join(":"));
   list("PIPESTATUS", () => shell.pipeStatus);
-  list("GROUPS", () => [0]);
+  list("GROUPS", () => currentUser().groups);
   list("DIRSTACK", () => [shell.cwd, ...shell.pushed]);
   list("BASH_VERSINFO", () => [5, 2, 15, 1, "release", "x86_64-pc-linux-gnu"]);
   const callers = (): readonly { readonly name: string; readonly file: string; readonly line: number }[] => shell.calls.toReversed();

@@ -1,10 +1,11 @@
 /** What can be asked of files, texts and numbers: the operators of `[[ ]]` and of `test`. */
-import { constants, accessSync, lstatSync, statSync, type Stats } from "node:fs";
 import type { IFileSystem } from "just-bash";
 import type { HostFiles } from "../world.ts";
 import { ShellError } from "./jumps.ts";
 import { sumOf, valueOf } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
+import { constants, accessSync, lstatSync, statSync, type Stats } from "../../../ground/platform/rights/fs.ts";
+import { currentUser } from "../../../ground/platform/rights/user.ts";
 
 const KINDS: Readonly<Record<string, (info: Stats) => boolean>> = {
   "-f": (info) => info.isFile(),
@@ -17,8 +18,8 @@ const KINDS: Readonly<Record<string, (info: Stats) => boolean>> = {
   "-u": (info) => (info.mode & 0o4000) !== 0,
   "-g": (info) => (info.mode & 0o2000) !== 0,
   "-k": (info) => (info.mode & 0o1000) !== 0,
-  "-O": () => true,
-  "-G": () => true,
+  "-O": (info) => info.uid === currentUser().uid,
+  "-G": (info) => info.gid === currentUser().gid,
   "-N": (info) => info.mtimeMs > info.atimeMs,
 };
 
@@ -87,7 +88,7 @@ export class Conditions {
     if (operator === "-e" || operator === "-a") return true;
     const right = RIGHTS[operator];
     if (right === undefined) return KINDS[operator]?.(info) ?? false;
-    if (operator === "-x" && !info.isDirectory()) return (info.mode & 0o111) !== 0;
+    if (operator === "-x" && !info.isDirectory() && (info.mode & 0o111) === 0) return false;
     try {
       accessSync(path!, right);
       return true;
@@ -109,7 +110,11 @@ export class Conditions {
   private linked(name: string): boolean {
     const slash = name.lastIndexOf("/");
     const folder = this.real(slash < 0 ? "." : name.slice(0, slash) || "/");
-    return folder !== undefined && lstatSync(`${folder}/${name.slice(slash + 1)}`, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+    return (
+      folder !== undefined &&
+      statOf(folder) !== undefined &&
+      lstatSync(`${folder}/${name.slice(slash + 1)}`, { throwIfNoEntry: false })?.isSymbolicLink() === true
+    );
   }
 
   /** All but `==`, `!=` and `=~`, which each of the two commands reads in its own way. */

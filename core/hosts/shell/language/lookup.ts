@@ -1,8 +1,8 @@
 /** Which program a command's name means: one of the lab's, or a file that somebody wrote. */
-import { readFileSync, type Stats, statSync } from "node:fs";
 import type { Program } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { HostFiles } from "../world.ts";
+import { accessSync, constants, readFileSync, type Stats, statSync } from "../../../ground/platform/rights/fs.ts";
 
 export type Found =
   | { readonly kind: "program"; readonly path: string; readonly program: Program }
@@ -49,6 +49,7 @@ export class Lookup {
     try {
       real = this.files.real(path, cwd);
       info = statSync(real, { throwIfNoEntry: false });
+      if (info !== undefined) accessSync(real, constants.R_OK | constants.X_OK);
     } catch (error) {
       return problem(fileError(error), 126);
     }

@@ -1,4 +1,5 @@
 /** What runs on a host's shells: every job, subshell and program has a number by which it is ended and waited for. */
+import { currentUser } from "../../../ground/platform/rights/user.ts";
 
 /** They end no process. Standing still is not in what a lab's shell can do. */
 const HARMLESS: ReadonlySet<string> = new Set(["SIGCONT", "SIGSTOP", "SIGTSTP", "SIGCHLD", "SIGWINCH", "SIGURG"]);
@@ -8,6 +9,7 @@ const OWN: ReadonlySet<string> = new Set(["SIGUSR1", "SIGUSR2", "SIGALRM"]);
 const REST_MS = 300;
 
 export class Process {
+  readonly user = currentUser();
   private controller = new AbortController();
   private readonly children = new Set<Process>();
 

@@ -6,6 +6,7 @@ import type { Descriptors } from "./descriptors.ts";
 import type { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
 import { OpenFile } from "./streams.ts";
+import { fileError } from "../../../programs/text/file-errors.ts";
 
 export interface Start {
   /** with the program's name as it was typed */
@@ -91,7 +92,8 @@ export class Programs {
       return process.signal.aborted ? 128 + (constants.signals[process.signal.reason as NodeJS.Signals] ?? 15) : code;
     } catch (error) {
       if (process.signal.aborted) return 1;
-      stderr.write(`${argv[0]}: ${error instanceof Error ? error.message : String(error)}\n`);
+      const { path, message = String(error) } = error as Partial<NodeJS.ErrnoException>;
+      stderr.write(`${argv[0]}: ${path === undefined ? message : `${files.shown(path)}: ${fileError(error)}`}\n`);
       return 1;
     }
   }

@@ -1,5 +1,4 @@
 /** `>`, `<`, `2>&1`, here-documents: what they do to the numbers of a command's files, from left to right. */
-import { openSync, constants, statSync } from "node:fs";
 import { randomBytes } from "node:crypto";
 import { type HereDoc, type ProcessSubstitutionPart, type Redirection, type Word } from "unbash";
 import { fileError } from "../../../programs/text/file-errors.ts";
@@ -9,6 +8,7 @@ import { ShellError } from "./jumps.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf } from "./syntax.ts";
 import { endlessInput, givenInput, type OpenFile, realFile } from "./streams.ts";
+import { openSync, constants, statSync } from "../../../ground/platform/rights/fs.ts";
 
 const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_TRUNC, O_APPEND } = constants;
 

@@ -1,8 +1,8 @@
 /** Files that stand in for the pipes of `<(...)` and `>(...)`, named as bash names them where there is no /dev/fd. */
 import { randomBytes } from "node:crypto";
-import { openSync, rmSync } from "node:fs";
 import type { HostFiles } from "../world.ts";
 import { type OpenFile, realFile } from "./streams.ts";
+import { openSync, rmSync } from "../../../ground/platform/rights/fs.ts";
 
 export class ScratchFiles {
   private readonly made: string[] = [];

@@ -1,5 +1,4 @@
 /** `bash`, `sh`: a shell of its own that reads commands from a file, from its words or from its input. */
-import { readFileSync, statSync } from "node:fs";
 import { Jobs } from "../jobs.ts";
 import { turnOption } from "./builtins/settings.ts";
 import { Evaluator, type ShellPlace } from "./evaluator.ts";
@@ -7,6 +6,7 @@ import type { Start } from "./programs.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import { Shell } from "./shell.ts";
 import { readSource } from "./syntax.ts";
+import { readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";
 
 const VERSION = `GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)
 Copyright (C) 2022 Free Software Foundation, Inc.

@@ -11,11 +11,13 @@ import { startShell } from "./scripts.ts";
 import { Shell } from "./shell.ts";
 import { OpenFile, terminalInput } from "./streams.ts";
 import { readSource } from "./syntax.ts";
+import { asUser, ROOT, type User } from "../../../ground/platform/rights/user.ts";
 
 export type OwnCommand = (io: ProgramIo) => Promise<number>;
 
 export interface TypedShellOptions extends Omit<ShellPlace, "startShell"> {
   readonly terminal: ShellTerminal;
+  readonly user: User;
   readonly cwd: string;
   readonly environment: Readonly<Record<string, string>>;
   /** jobs are told of when they begin */
@@ -31,7 +33,8 @@ function terminalFiles(terminal: ShellTerminal): Descriptors {
         return terminal.columns;
       },
       write: (data) => {
-        terminal[stream](data);
+        // who listens there is the lab itself
+        asUser(ROOT, () => terminal[stream](data));
         return true;
       },
     });
@@ -77,7 +80,7 @@ export class TypedShell {
     shell.process = process;
     const unfollow = process.follow(signal);
     try {
-      for (const statement of reading.script.commands) await this.evaluator.statement(statement, true);
+      for (const statement of reading.script.commands) await asUser(this.options.user, () => this.evaluator.statement(statement, true));
     } catch (jump) {
       if (jump instanceof ExitJump) await this.end(jump.status);
       else if (jump instanceof SignalJump) shell.status = jump.signal === "TERM" ? 143 : 130;
@@ -95,6 +98,6 @@ export class TypedShell {
   async end(status: number): Promise<void> {
     if (this.state.ended) return;
     this.state.status = status;
-    await this.evaluator.toEnd(() => Promise.resolve());
+    await asUser(this.options.user, () => this.evaluator.toEnd(() => Promise.resolve()));
   }
 }

@@ -1,5 +1,4 @@
 /** The remarks at work: reads each command of a pipeline as it was meant, says so, and does what must follow. */
-import { existsSync, rmSync, symlinkSync } from "node:fs";
 import type { Command } from "unbash";
 import type { ShellControl } from "../commands/command.ts";
 import type { Reader, Replacement } from "../language/evaluator.ts";
@@ -10,6 +9,7 @@ import { assignmentsOf, replacement, wordsOf } from "./command-words.ts";
 import { correct, type Facts, type FollowUp } from "./correction.ts";
 import { readPasted } from "./page-marks.ts";
 import { rules } from "./rules.ts";
+import { existsSync, rmSync, symlinkSync } from "../../../ground/platform/rights/fs.ts";
 
 /** Exported variables that rules look at. */
 const VARIABLES = [

@@ -1,12 +1,14 @@
 /** A lab without members for tests of the shell: hosts with real folders, services that only turn, programs that only talk. */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, posix } from "node:path";
+import { join } from "node:path";
 import type { Program } from "../../../programs/program.ts";
 import { plainAddressBook } from "../../../ground/platform/address-book.ts";
 import { CapturingTerminal } from "../terminal.ts";
 import { ShellSession } from "../shell-session.ts";
 import { type FaultRow, type JournalLine, type ShellHost, type ShellWorld, type UnitActivity, UnitError, type UnitStatus } from "../world.ts";
+import { HostTree } from "../../files/host-tree.ts";
+import { openOwners } from "../../files/host-owners.ts";
 
 export interface SmallWorld extends ShellWorld {
   readonly folder: string;
@@ -21,6 +23,7 @@ export interface SmallWorld extends ShellWorld {
 export function smallWorld(programs: Readonly<Record<string, Program>> = {}): SmallWorld {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "quorum-shell-")));
   const calls: string[] = [];
+  const owners: { close(): void }[] = [];
   const faults = new Map<string, FaultRow>();
   const listeners = new Map<string, Set<(line: JournalLine) => void>>();
   const lines = new Map<string, JournalLine[]>();
@@ -40,8 +43,10 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
 
   function host(name: string, at: number): ShellHost {
     const root = join(folder, name);
-    for (const path of ["root", "tmp", "etc/etcd", "var/lib/etcd", "usr/local/bin", "usr/local/share/ca-certificates"])
-      mkdirSync(join(root, path), { recursive: true });
+    mkdirSync(root);
+    const files = new HostTree(root);
+    owners.push(openOwners(files, `${root}.owners`));
+    for (const path of ["etc/etcd", "var/lib/etcd", "usr/local/bin", "usr/local/share/ca-certificates"]) mkdirSync(join(root, path), { recursive: true });
     for (const path of ["root/etcdctl", "usr/local/bin/etcdctl"]) writeFileSync(join(root, path), '#!/bin/sh\n/usr/bin/etcdctl "$@"\n', { mode: 0o755 });
     const units = new Map<string, UnitActivity>([
       ["etcd.service", "active"],
@@ -78,11 +83,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       name,
       address: `127.0.1.${at + 1}`,
       clientUrl: `http://127.0.1.${at + 1}:2379`,
-      files: {
-        root,
-        real: (path, cwd = "/") => join(root, posix.resolve("/", cwd, path)),
-        shown: (path) => path.slice(root.length) || "/",
-      },
+      files,
       addressBook: plainAddressBook,
       services: {
         list: () => [...units.keys()].map(describe),
@@ -158,7 +159,10 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       lines.set(on, [...(lines.get(on) ?? []), line]);
       for (const listener of listeners.get(on) ?? []) listener(line);
     },
-    remove: () => rmSync(folder, { recursive: true, force: true }),
+    remove: () => {
+      for (const one of owners) one.close();
+      rmSync(folder, { recursive: true, force: true });
+    },
   };
 }
 

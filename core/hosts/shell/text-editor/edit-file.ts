@@ -1,5 +1,4 @@
 /** vi and nano on a file of a host: they take the whole terminal, and give it back when they are left. */
-import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { WholeTerminal } from "../terminal.ts";
 import { defaultSettings, type ExCommand } from "./ex.ts";
@@ -8,6 +7,7 @@ import { type Frame, Screen } from "./screen.ts";
 import { Text } from "./text.ts";
 import { typedKeys } from "./typed-keys.ts";
 import { Vi } from "./vi.ts";
+import { existsSync, readFileSync, statSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 
 const INVERSE = "\x1b[7m";
 

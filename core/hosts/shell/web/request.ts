@@ -1,9 +1,9 @@
 /** One HTTP request from a host of the lab to another, with or without certificates, and nowhere else. */
-import { readFileSync } from "node:fs";
 import { type IncomingMessage, request as plainRequest } from "node:http";
 import { request as tlsRequest } from "node:https";
 import { isIP } from "node:net";
 import type { AddressBook } from "../../../ground/platform/address-book.ts";
+import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 
 export interface WebRequest {
   readonly url: URL;

@@ -1,7 +1,6 @@
 /** snapshot save; status and restore as 3.5 had them, done by etcdutl with 3.5's note. */
 import { createHash } from "node:crypto";
-import { constants } from "node:fs";
-import { type FileHandle, open, rename, rm } from "node:fs/promises";
+import type { FileHandle } from "node:fs/promises";
 import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
 import { Code, goStatusText, StatusError } from "../../../ground/proto/errors.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
@@ -9,6 +8,7 @@ import { humanBytes } from "../../go/text.ts";
 import { clientLogText, connected } from "../connection.ts";
 import { logLine } from "../globals.ts";
 import { bad } from "./arguments.ts";
+import { constants, open, rename, rm } from "../../../ground/platform/rights/fs.ts";
 
 const TRAILER_BYTES = 32;
 /** Written at one go: a message holds 32 KiB, and each write is a change of threads. */

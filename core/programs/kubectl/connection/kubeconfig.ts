@@ -2,13 +2,13 @@
  * The kubeconfig: which server, whose credentials, which namespace (client-go tools/clientcmd). Files of `$KUBECONFIG` are merged, the
  * first that says something wins; a change goes into the file that the changed entry stands in.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse } from "yaml";
 import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
 import { isObject, type Json } from "../objects/json.ts";
 import { yamlText } from "../output/yaml.ts";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 
 export interface Named {
   readonly name: string;

@@ -1,5 +1,4 @@
 /** Which server is asked, as whom and in which namespace: the kubeconfig's current context, with the command line's flags over it. */
-import { readFileSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { parseDuration } from "../../go/duration.ts";
@@ -7,6 +6,7 @@ import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
 import { type Json, textOf } from "../objects/json.ts";
 import type { Kubeconfig, Named } from "./kubeconfig.ts";
+import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 
 export interface Target {
   /** without a slash at the end */

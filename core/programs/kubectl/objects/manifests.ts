@@ -1,10 +1,10 @@
 /** Manifests as `-f` names them: files, folders, stdin; YAML or JSON, several documents, lists taken apart. */
-import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type Document, parseAllDocuments } from "yaml";
 import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";
 import { isObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
+import { readdirSync, readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";
 
 export interface Manifest {
   /** as kubectl names it: the path as typed, "STDIN" */

@@ -1,5 +1,4 @@
 /** `-o`: how the object that a command made or changed is printed; without it a line such as `pod/web created`. */
-import { readFileSync } from "node:fs";
 import { flag } from "../command.ts";
 import { type Mapping, objectName } from "../connection/discovery.ts";
 import { klogLine } from "../connection/klog.ts";
@@ -9,6 +8,7 @@ import type { Session } from "../session.ts";
 import { GoTemplate } from "./go-template.ts";
 import { JsonPath } from "./jsonpath.ts";
 import { yamlText } from "./yaml.ts";
+import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 
 export const OUTPUT_FLAGS = [
   flag.string("output", "json, yaml, name, jsonpath=, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=", { shorthand: "o" }),

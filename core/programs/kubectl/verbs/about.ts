@@ -1,8 +1,8 @@
-/** Verbs about the server and the configuration: api-resources, api-versions, version, cluster-info, config, auth, logs. */
+/** Verbs about the server and the configuration: api-resources, api-versions, version, cluster-info, config, auth. */
 import { flag, type KubectlCommand } from "../command.ts";
-import { apiVersionOf, type Mapping, pathOf, qualified } from "../connection/discovery.ts";
+import { apiVersionOf, type Mapping, qualified } from "../connection/discovery.ts";
 import type { Section } from "../connection/kubeconfig.ts";
-import { KubectlError, StatusError } from "../failures.ts";
+import { KubectlError } from "../failures.ts";
 import { isObject, type Json, listAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { tableText } from "../output/tabwriter.ts";
 import { yamlText } from "../output/yaml.ts";
@@ -336,42 +336,4 @@ const auth: KubectlCommand = {
   ],
 };
 
-const logs: KubectlCommand = {
-  name: "logs",
-  use: "[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]",
-  short: "Print what a container wrote",
-  flags: [
-    flag.string("container", "which container", { shorthand: "c" }),
-    flag.bool("follow", "go on as more comes", { shorthand: "f" }),
-    flag.bool("previous", "of the container that ran before", { shorthand: "p" }),
-    flag.int("tail", -1, "only so many last lines"),
-    flag.bool("timestamps", "with times"),
-    flag.duration("since", "0s", "only as old as this"),
-  ],
-  run: async (session) => {
-    const { flags } = session;
-    const pod = session.args[0]?.replace(/^(pods?|po)\//, "");
-    if (pod === undefined)
-      throw session.usage("expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command");
-    const mapping = await session.discovery.resolve("pods");
-    await session.client.get(pathOf(mapping, session.namespace, pod)).catch((error: unknown) => {
-      if (!(error instanceof StatusError) || error.reason !== "NotFound") throw error;
-      throw new KubectlError(`error from server (NotFound): pods ${JSON.stringify(pod)} not found in namespace ${JSON.stringify(session.namespace)}`);
-    });
-    const on = (name: string): string | undefined => (flags.bool(name) ? "true" : undefined);
-    const since = Math.round(flags.durationMs("since") / 1000);
-    const query = {
-      container: flags.string("container") || session.args[1],
-      follow: on("follow"),
-      previous: on("previous"),
-      timestamps: on("timestamps"),
-      tailLines: flags.int("tail") < 0 ? undefined : String(flags.int("tail")),
-      sinceSeconds: since > 0 ? String(since) : undefined,
-    };
-    const stream = await session.client.stream(pathOf(mapping, session.namespace, pod, "log"), { query, accept: "*/*" });
-    for await (const chunk of stream.chunks) session.io.stdout.write(chunk);
-    return undefined;
-  },
-};
-
-export const aboutCommands: readonly KubectlCommand[] = [apiResources, apiVersions, version, clusterInfo, config, auth, logs];
+export const aboutCommands: readonly KubectlCommand[] = [apiResources, apiVersions, version, clusterInfo, config, auth];

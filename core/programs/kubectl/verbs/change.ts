@@ -1,5 +1,4 @@
 /** Verbs that change what stands on the server: scale, patch, replace, edit, set image, cordon, taint. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { parse } from "yaml";
 import { flag, type KubectlCommand } from "../command.ts";
@@ -13,6 +12,7 @@ import type { Session } from "../session.ts";
 import { ALL_FLAG, FILE_FLAGS, manager, SELECTOR_FLAG } from "./flags.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
 import { create, patch, type PatchKind, writeQuery } from "./write.ts";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 
 const targets = (session: Session, args = session.args, nothing = NO_RESOURCES): ReturnType<typeof infosOf> =>
   infosOf(session, args, {

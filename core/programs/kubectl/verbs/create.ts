@@ -1,5 +1,4 @@
 /** `kubectl create`: from files, and by generators for the small kinds. */
-import { readdirSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { flag, type KubectlCommand } from "../command.ts";
 import { KubectlError, StatusError, throwAll, withSource } from "../failures.ts";
@@ -11,6 +10,7 @@ import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/p
 import type { Session } from "../session.ts";
 import { FILE_FLAGS, manager } from "./flags.ts";
 import { create as send } from "./write.ts";
+import { readdirSync, readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";
 
 const COMMON = [
   ...OUTPUT_FLAGS,

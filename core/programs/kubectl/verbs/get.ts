@@ -1,5 +1,4 @@
 /** `kubectl get`: tables that the server prints, objects in any other form, and both as they change. */
-import { readFileSync } from "node:fs";
 import { flag, type KubectlCommand } from "../command.ts";
 import { type Mapping, objectName, pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, throwAll } from "../failures.ts";
@@ -12,6 +11,7 @@ import { JsonPath, relaxed } from "../output/jsonpath.ts";
 import { formatOf, GET_FORMATS, OUTPUT_FLAGS, printerOf } from "../output/printer.ts";
 import { tableText } from "../output/tabwriter.ts";
 import type { Session } from "../session.ts";
+import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json";
 

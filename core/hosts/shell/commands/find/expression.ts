@@ -2,6 +2,7 @@
 import type { FsStat } from "just-bash";
 import { timeOf } from "../date.ts";
 import { expressionOf, type Found, kindOf, modeOf, nameOf, patternOf } from "./file.ts";
+import type { Accounts, Database } from "../../accounts.ts";
 
 /** What a test does beside answering. */
 export interface Actions {
@@ -30,6 +31,9 @@ export interface Actions {
   links(file: Found): { readonly nlink: number; readonly ino: number };
   /** the number of a file on the disk */
   numberOf(file: string): number | undefined;
+  owner(file: Found, database: Database): number;
+  may(file: Found, test: "-r" | "-w"): Promise<boolean>;
+  readonly accounts: Accounts;
   readonly now: number;
 }
 
@@ -167,22 +171,28 @@ export async function readExpression(words: readonly string[], actions: Actions)
         return ({ info }) =>
           text.startsWith("-") ? (info.mode & mode) === mode : text.startsWith("/") ? mode === 0 || (info.mode & mode) !== 0 : (info.mode & 0o7777) === mode;
       }
-      // every file of a host is root's
       case "-user":
       case "-group":
       case "-uid":
       case "-gid": {
         const who = argument(predicate);
-        return () => who === "root" || who === "0";
+        const database = predicate.startsWith("-u") ? "passwd" : "group";
+        const id = actions.accounts.id(database, who.replace(/^[-+]/, ""));
+        if (id === undefined) throw new FindError(`‘${who}’ is not the name of ${database === "passwd" ? "a known user" : "an existing group"}`);
+        return (file) => Math.sign(actions.owner(file, database) - id) === (who.startsWith("+") ? 1 : who.startsWith("-") ? -1 : 0);
       }
       case "-nouser":
-      case "-nogroup":
+      case "-nogroup": {
+        const database = predicate === "-nouser" ? "passwd" : "group";
+        return (file) => actions.accounts.row(database, actions.owner(file, database)) === undefined;
+      }
       case "-false":
         return () => false;
       case "-true":
+        return () => true;
       case "-readable":
       case "-writable":
-        return () => true;
+        return (file) => actions.may(file, predicate === "-readable" ? "-r" : "-w");
       case "-executable":
         return ({ info }) => (info.mode & 0o111) !== 0;
       case "-empty":

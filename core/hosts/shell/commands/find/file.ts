@@ -61,8 +61,8 @@ export function modeOf(text: string): number | undefined {
 }
 
 /** find -ls */
-export function listed(file: Found, inode: number, target: string): string {
+export function listed(file: Found, inode: number, owner: string, target: string): string {
   const time = file.info.mtime.toUTCString().slice(5, 22);
   const [day, month, , clock] = time.split(" ");
-  return `${String(inode).padStart(9)} ${String(Math.ceil(file.info.size / 4096) * 4).padStart(6)} ${modeText(file.info)}   1 root     root     ${String(file.info.size).padStart(8)} ${month!} ${day!.replace(/^0/, " ")} ${clock!} ${file.path}${target === "" ? "" : ` -> ${target}`}\n`;
+  return `${String(inode).padStart(9)} ${String(Math.ceil(file.info.size / 4096) * 4).padStart(6)} ${modeText(file.info)}   1 ${owner} ${String(file.info.size).padStart(8)} ${month!} ${day!.replace(/^0/, " ")} ${clock!} ${file.path}${target === "" ? "" : ` -> ${target}`}\n`;
 }

@@ -5,6 +5,7 @@ import { formatted as dateText } from "../../../../programs/dates/format.ts";
 import { modeText } from "../ls/long.ts";
 import { ownStat } from "../own-path.ts";
 import { type Found, kindOf, nameOf } from "./file.ts";
+import type { Accounts } from "../../accounts.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", a: "\x07", b: "\b", f: "\f", v: "\v", "\\": "\\" };
 
@@ -19,7 +20,7 @@ function timeBy(letter: string, time: Date): string {
 
 const WHOLE = "%a %b %e %T";
 
-export async function formatted(format: string, file: Found, io: ProgramIo, shell: ShellControl): Promise<string> {
+export async function formatted(format: string, file: Found, io: ProgramIo, shell: ShellControl, accounts: Accounts): Promise<string> {
   const { info, path, start, depth, whole } = file;
   const { fileSystem } = shell;
   const stats = ownStat(io, whole);
@@ -40,10 +41,10 @@ export async function formatted(format: string, file: Found, io: ProgramIo, shel
     n: String(stats?.nlink ?? 1),
     i: String(stats?.ino ?? 0),
     D: String(stats?.dev ?? 0),
-    u: "root",
-    g: "root",
-    U: "0",
-    G: "0",
+    u: accounts.name("passwd", stats?.uid),
+    g: accounts.name("group", stats?.gid),
+    U: String(stats?.uid ?? 0),
+    G: String(stats?.gid ?? 0),
     y: kindOf(info),
     Y: behind === undefined ? "N" : kindOf(behind),
     d: String(depth),

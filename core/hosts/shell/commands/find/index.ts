@@ -2,11 +2,13 @@
 import type { FsStat } from "just-bash";
 import { quote } from "../../language/quote.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { ownStat, statOf } from "../own-path.ts";
+import { ownStat, statOf, whyAbsent } from "../own-path.ts";
 import { agreed } from "../targets.ts";
 import { type Actions, type Expression, FindError, readExpression } from "./expression.ts";
 import { type Found, listed } from "./file.ts";
 import { formatted } from "./format.ts";
+import { Accounts } from "../../accounts.ts";
+import { fileError } from "../../../../programs/text/file-errors.ts";
 
 /** Most arguments of one command of `-exec ... +`. */
 const GATHERED_MAX = 5000;
@@ -31,11 +33,23 @@ const find: ShellCommand = async (io, shell) => {
     if ((await io.spawn?.([...command.slice(0, -1), ...files], {})) !== 0) code = 1;
   };
 
+  const accounts = new Accounts(shell.host.files);
   const actions: Actions = {
+    accounts,
+    owner: ({ whole }, database) => ownStat(io, whole)?.[database === "passwd" ? "uid" : "gid"] ?? 0,
+    may: async ({ whole }, test) => (await io.spawn?.(["test", test, whole], {})) === 0,
     now: Date.now(),
     print: (text) => io.stdout.write(text),
-    formatted: (format, file) => formatted(format, file, io, shell),
-    list: async (file) => void io.stdout.write(listed(file, ownStat(io, file.whole)?.ino ?? 0, file.info.isSymbolicLink ? await fs.readlink(file.whole) : "")),
+    formatted: (format, file) => formatted(format, file, io, shell, accounts),
+    list: async (file) =>
+      void io.stdout.write(
+        listed(
+          file,
+          ownStat(io, file.whole)?.ino ?? 0,
+          await actions.formatted("%-8u %-8g", file),
+          file.info.isSymbolicLink ? await fs.readlink(file.whole) : "",
+        ),
+      ),
     remove: async (file) => {
       // as find does: the folder it began in stays
       if (file.path === ".") return true;
@@ -43,8 +57,13 @@ const find: ShellCommand = async (io, shell) => {
         complain(`cannot delete ‘${file.path}’: Directory not empty`);
         return false;
       }
-      await fs.rm(file.whole, { recursive: file.info.isDirectory });
-      return true;
+      try {
+        await fs.rm(file.whole, { recursive: file.info.isDirectory });
+        return true;
+      } catch (error) {
+        complain(`cannot delete ‘${file.path}’: ${fileError(error)}`);
+        return false;
+      }
     },
     run: async (command, file, inFolder) => {
       if (!inFolder) return (await io.spawn?.(command, {})) === 0;
@@ -71,7 +90,8 @@ const find: ShellCommand = async (io, shell) => {
     pruned = false;
     if (!depthFirst) await ask();
     if (file.info.isDirectory && file.depth < most && !pruned) {
-      for (const name of (await fs.readdir(file.whole)).sort()) {
+      const names = await fs.readdir(file.whole).catch((error: unknown) => complain(`‘${file.path}’: ${fileError(error)}`));
+      for (const name of names?.sort() ?? []) {
         if (ended || io.signal.aborted) return;
         const whole = fs.resolvePath(file.whole, name);
         // it may have gone since the folder was read
@@ -88,7 +108,7 @@ const find: ShellCommand = async (io, shell) => {
     for (const start of starts.length > 0 ? starts : ["."]) {
       const whole = fs.resolvePath(io.cwd, start);
       const info = await look(whole);
-      if (info === undefined) complain(`‘${start}’: No such file or directory`);
+      if (info === undefined) complain(`‘${start}’: ${whyAbsent(io, start)}`);
       else if (!ended) await visit(expression, { path: start, start, depth: 0, info, whole });
     }
   } catch (error) {

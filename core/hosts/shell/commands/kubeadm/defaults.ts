@@ -28,7 +28,12 @@ timeouts:
   tlsBootstrap: 5m0s
   upgradeManifests: 5m0s
 ---
-apiServer: {}
+${clusterConfiguration(version.slice(1).replace(/\d+$/, "0"))}`;
+}
+
+/** What `kubeadm init` keeps in the map kubeadm-config. */
+export function clusterConfiguration(version: string): string {
+  return `apiServer: {}
 apiVersion: kubeadm.k8s.io/v1beta4
 caCertificateValidityPeriod: 87600h0m0s
 certificateValidityPeriod: 8760h0m0s
@@ -42,7 +47,7 @@ etcd:
     dataDir: /var/lib/etcd
 imageRepository: registry.k8s.io
 kind: ClusterConfiguration
-kubernetesVersion: ${version.slice(1).replace(/\d+$/, "0")}
+kubernetesVersion: ${version}
 networking:
   dnsDomain: cluster.local
   serviceSubnet: 10.96.0.0/12

@@ -1,5 +1,4 @@
 /** kubeadm, as much of it as tends a control plane that stands: certificates, manifests, tokens, images. What it would set up, the lab has set up. */
-import { mkdirSync, writeFileSync } from "node:fs";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import type { ShellHost } from "../../world.ts";
 import { CapturingTerminal } from "../../terminal.ts";
@@ -8,6 +7,7 @@ import { readOptions } from "../options.ts";
 import { checkExpiration, renew } from "./certificates.ts";
 import { initDefaults } from "./defaults.ts";
 import { token } from "./tokens.ts";
+import { mkdirSync, writeFileSync } from "../../../../ground/platform/rights/fs.ts";
 
 const OPTIONS = {
   valued: {

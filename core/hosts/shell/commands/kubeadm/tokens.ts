@@ -1,9 +1,9 @@
 /** `kubeadm token`: bootstrap tokens are secrets in kube-system (cmd/kubeadm/app/cmd/token.go), so they need the API server. */
 import { createHash, randomInt, X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import type { ShellControl } from "../command.ts";
 import { columns, residual } from "./certificates.ts";
+import { readFileSync } from "../../../../ground/platform/rights/fs.ts";
 
 const ADMIN = "/etc/kubernetes/admin.conf";
 const CA = "/etc/kubernetes/pki/ca.crt";

@@ -16,6 +16,8 @@ export interface LogSettings {
   /** a new empty log; its mode, or undefined for that of the old one */
   readonly create: boolean;
   readonly mode: number | undefined;
+  /** user and group, as far as they are named */
+  readonly owner: readonly string[];
   readonly dateExt: boolean;
   readonly sharedScripts: boolean;
   readonly scripts: Readonly<Record<string, string>>;
@@ -39,6 +41,7 @@ const START: LogSettings = {
   copyTruncate: false,
   create: false,
   mode: undefined,
+  owner: [],
   dateExt: false,
   sharedScripts: false,
   scripts: {},
@@ -87,7 +90,7 @@ function settingOf([name = "", value = "", ...rest]: readonly string[]): Partial
   if (name === "su") return {};
   if (name === "create") {
     const mode = [value, ...rest].find((word) => /^0?[0-7]{3}$/.test(word));
-    return { create: true, mode: mode === undefined ? undefined : Number.parseInt(mode, 8) };
+    return { create: true, owner: [value, ...rest].filter((word) => word !== mode), mode: mode === undefined ? undefined : Number.parseInt(mode, 8) };
   }
   const key = Object.hasOwn(SIZES, name) ? SIZES[name]! : undefined;
   const bytes = bytesOf(value);

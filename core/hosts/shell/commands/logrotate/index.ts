@@ -1,5 +1,4 @@
 /** logrotate: old logs are kept for a while, packed, and taken away. Nobody calls it by himself here: cron or a timer does, as on a real host. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { fileError } from "../../../../programs/text/file-errors.ts";
@@ -9,6 +8,7 @@ import { type Tool, tool } from "../tool.ts";
 import { type LogBlock, readConfiguration } from "./configuration.ts";
 import { HOUR_MS, readState, reasonToWait, stateText } from "./due.ts";
 import { Rotation, RotationError } from "./rotation.ts";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "../../../../ground/platform/rights/fs.ts";
 
 const STATE = "/var/lib/logrotate/status";
 const USAGE = "Usage: logrotate [-dfv] [-s|--state STATEFILE] <configfile>\n";
@@ -26,7 +26,7 @@ class Run {
   constructor(
     private readonly io: ProgramIo,
     private readonly shell: ShellControl,
-    private readonly options: Pick<Tool, "has">,
+    private readonly options: Pick<Tool, "has" | "accounts">,
     private readonly state: Map<string, number>,
   ) {
     this.dry = options.has("d");
@@ -66,7 +66,7 @@ class Run {
     if (!(await this.script("firstaction", scripts, all)) || (block.sharedScripts && !(await this.script("prerotate", scripts, all)))) return;
     const done: (() => Promise<void>)[] = [];
     for (const log of due) {
-      const rotation = new Rotation(this.io, block, log, this.say, this.dry);
+      const rotation = new Rotation(this.io, this.options.accounts, block, log, this.say, this.dry);
       this.say(`rotating log ${log}, log->rotateCount is ${block.rotate}`);
       try {
         if (!block.sharedScripts && !(await this.script("prerotate", scripts, log, all))) continue;

@@ -1,14 +1,29 @@
 /** One log's turn: the older ones move on by a number, or get a date; it becomes the youngest of them, and a new one begins. */
-import { chmodSync, closeSync, copyFileSync, existsSync, openSync, readdirSync, renameSync, rmSync, statSync, truncateSync, utimesSync } from "node:fs";
 import { posix } from "node:path";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import type { LogSettings } from "./configuration.ts";
+import {
+  chmodSync,
+  closeSync,
+  copyFileSync,
+  existsSync,
+  keepOwner,
+  openSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  utimesSync,
+} from "../../../../ground/platform/rights/fs.ts";
+import type { Accounts } from "../../accounts.ts";
 
 export class RotationError extends Error {}
 
 export class Rotation {
   constructor(
     private readonly io: ProgramIo,
+    private readonly accounts: Accounts,
     private readonly settings: LogSettings,
     private readonly log: string,
     /** told of each step */
@@ -34,12 +49,15 @@ export class Rotation {
       this.step(`truncating ${log}`, () => truncateSync(this.io.path(log)));
       return name;
     }
-    const { mode } = statSync(this.io.path(log));
+    const { mode, ...before } = statSync(this.io.path(log));
     this.step(`renaming ${log} to ${name}`, () => renameSync(this.io.path(log), this.io.path(name)));
     if (settings.create) {
+      const [user = "", group = ""] = settings.owner;
+      const [uid, gid] = [this.accounts.id("passwd", user) ?? before.uid, this.accounts.id("group", group) ?? before.gid];
       const own = settings.mode ?? mode & 0o777;
-      this.step(`creating new ${log} mode = 0${own.toString(8)} uid = 0 gid = 0`, () => {
+      this.step(`creating new ${log} mode = 0${own.toString(8)} uid = ${uid} gid = ${gid}`, () => {
         closeSync(openSync(this.io.path(log), "w"));
+        keepOwner(this.io.path(log), { uid, gid });
         chmodSync(this.io.path(log), own);
       });
     }
@@ -112,6 +130,7 @@ function stamp(now: Date, hours: boolean): string {
 function copied(from: string, to: string): void {
   const { atime, mtime, mode } = statSync(from);
   copyFileSync(from, to);
+  keepOwner(to, statSync(from));
   chmodSync(to, mode & 0o777);
   utimesSync(to, atime, mtime);
 }

@@ -2,11 +2,12 @@
 import { textWidth } from "../../editor/width.ts";
 import type { Commands } from "../command.ts";
 import { patternOf } from "../find/file.ts";
-import { isFolder } from "../own-path.ts";
+import { isFolder, whyAbsent } from "../own-path.ts";
 import { type Tool, tool } from "../tool.ts";
 import { type Entry, entryOf, ordered } from "./entry.ts";
 import { blocksOf, longList, sizeText } from "./long.ts";
 import { quoted } from "../quoted.ts";
+import { fileError } from "../../../../programs/text/file-errors.ts";
 
 const SPEC =
   "a,all A,almost-all B,ignore-backups C c color:: d,directory F,classify:: f full-time G,no-group g h,human-readable si H I,ignore: hide: i,inode k,kibibytes " +
@@ -95,7 +96,7 @@ async function ls(call: Tool): Promise<number> {
     const isOwn = (call.has("l") || call.has("d") || call.has("F")) && !name.endsWith("/");
     const entry = await entryOf(call, name, path, call.has("L") || call.has("H") || (!isOwn && isFolder(io, name)));
     if (entry === undefined) {
-      call.fail(`cannot access ${quoted(name)}: No such file or directory`);
+      call.fail(`cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`);
     } else if (name.endsWith("/") && !entry.info.isDirectory && !isFolder(io, name)) call.fail(`cannot access ${quoted(name)}: Not a directory`);
     else if (entry.info.isDirectory && !call.has("d")) folders.push(entry);
     else files.push(entry);
@@ -108,12 +109,14 @@ async function ls(call: Tool): Promise<number> {
     if (io.signal.aborted) return 130;
     if (headed) io.stdout.write(`${first ? "" : "\n"}${folder.name}:\n`);
     first = false;
-    const entries = await entriesOf(call, folder.path);
+    const { name, path } = folder;
+    const entries = await entriesOf(call, path).catch((error: unknown) => call.fail(`cannot open directory ${quoted(name)}: ${fileError(error)}`));
+    if (entries === undefined) continue;
     if (call.has("l") || call.has("s")) io.stdout.write(`total ${sizeText(call, entries.reduce((sum, entry) => sum + blocksOf(entry), 0) * 1024, 1024)}\n`);
     show(call, entries);
     if (!call.has("R")) continue;
     const below = entries.filter((entry) => entry.info.isDirectory && entry.name !== "." && entry.name !== "..");
-    waiting.unshift(...below.map((entry) => ({ ...entry, name: `${folder!.name.replace(/\/$/, "")}/${entry.name}` })));
+    waiting.unshift(...below.map((entry) => ({ ...entry, name: `${name.replace(/\/$/, "")}/${entry.name}` })));
   }
   return call.code;
 }

@@ -5,6 +5,7 @@ import { letters } from "../modes.ts";
 import { bytesOf, shortSize } from "../sizes.ts";
 import type { Tool } from "../tool.ts";
 import { type Entry, timeOf } from "./entry.ts";
+import type { Database } from "../../accounts.ts";
 
 const HALF_YEAR_MS = 182 * 86_400_000;
 const STYLES: Readonly<Record<string, string>> = { "full-iso": "%Y-%m-%d %H:%M:%S.%N %z", "long-iso": "%Y-%m-%d %H:%M" };
@@ -36,14 +37,20 @@ export function sizeText(call: Tool, bytes: number, unit = 1): string {
 
 /** @param labels the names as they are shown */
 export function longList(call: Tool, entries: readonly Entry[], labels: readonly string[]): string {
-  const owner = call.has("n") ? "0" : "root";
-  const rows = entries.map((entry) => [
+  // names stand left, numbers right
+  const column = (database: Database, id: "uid" | "gid"): string[] => {
+    const names = entries.map(({ stats }) => (call.has("n") ? String(stats?.[id] ?? 0) : call.accounts.name(database, stats?.[id])));
+    const width = Math.max(...names.map((name) => name.length));
+    return names.map((name) => (/^\d+$/.test(name) ? name : name.padEnd(width)));
+  };
+  const [users, groups] = [column("passwd", "uid"), column("group", "gid")];
+  const rows = entries.map((entry, at) => [
     ...(call.has("i") ? [String(entry.stats?.ino ?? 0)] : []),
     ...(call.has("s") ? [sizeText(call, blocksOf(entry) * 1024, 1024)] : []),
     modeText(entry.info),
     String(entry.stats?.nlink ?? 1),
-    ...(call.has("g") ? [] : [owner]),
-    ...(call.has("G") || call.has("o") ? [] : [owner]),
+    ...(call.has("g") ? [] : [users[at]!]),
+    ...(call.has("G") || call.has("o") ? [] : [groups[at]!]),
     sizeText(call, entry.info.size),
     timeText(call, entry),
   ]);

@@ -1,5 +1,4 @@
 /** patch: puts into files what `diff` told, also where their lines have moved. */
-import { existsSync, rmSync } from "node:fs";
 import { posix } from "node:path";
 import { reversePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
 import { fileError } from "../../../../programs/text/file-errors.ts";
@@ -7,6 +6,7 @@ import type { Commands } from "../command.ts";
 import { writeMade } from "../made.ts";
 import { Refusal, type Tool, tool } from "../tool.ts";
 import { fitted, linesOf, patchesOf, written } from "./hunks.ts";
+import { existsSync, rmSync } from "../../../../ground/platform/rights/fs.ts";
 
 /** So many lines of a hunk's edges may be others. */
 const FUZZ = 2;

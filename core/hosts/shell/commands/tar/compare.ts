@@ -1,10 +1,9 @@
 /** tar -d: whether a member is still what lies on the host. */
-import { lstatSync, readlinkSync } from "node:fs";
-import { open } from "node:fs/promises";
 import { fileError } from "../../../../programs/text/file-errors.ts";
 import type { TarEntry } from "../../tar-archive.ts";
 import { unfollowed } from "../unfollowed.ts";
 import { type Run, within } from "./run.ts";
+import { lstatSync, readlinkSync, open } from "../../../../ground/platform/rights/fs.ts";
 
 export async function compare(run: Run, entry: TarEntry, data: AsyncIterable<Buffer>): Promise<void> {
   const real = unfollowed(run.io, within(run.asked.folder, entry.path));

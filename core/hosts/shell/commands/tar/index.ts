@@ -1,5 +1,4 @@
 /** tar: archives of a host's folders, as people write its options. What it cannot do without goes to pack.ts and unpack.ts. */
-import { readFileSync } from "node:fs";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { GzipError } from "../../gzip-stream.ts";
 import { fileError } from "../../../../programs/text/file-errors.ts";
@@ -10,6 +9,7 @@ import { type Arguments, type Member, Misuse, readArguments } from "./arguments.
 import { pack } from "./pack.ts";
 import { Fatal, Run } from "./run.ts";
 import { unpack } from "./unpack.ts";
+import { readFileSync } from "../../../../ground/platform/rights/fs.ts";
 
 const USAGE = "Try 'tar --help' or 'tar --usage' for more information.";
 const PREVIOUS = "Exiting with failure status due to previous errors";

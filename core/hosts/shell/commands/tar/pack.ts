@@ -1,6 +1,4 @@
 /** tar -c, -r and -u: folders of a host as an archive, piece by piece, because a data folder of etcd has files of 64 MiB. */
-import { closeSync, createReadStream, createWriteStream, ftruncateSync, lstatSync, openSync, readdirSync, readlinkSync, readSync } from "node:fs";
-import { rmdirSync, rmSync, type Stats, statSync } from "node:fs";
 import { join, posix } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
@@ -11,7 +9,23 @@ import { fileError } from "../../../../programs/text/file-errors.ts";
 import { type AddEntry, readTar, type TarEntry, type TarOwner, writeTar } from "../../tar-archive.ts";
 import { unfollowed } from "../unfollowed.ts";
 import type { Member } from "./arguments.ts";
-import { Fatal, isExcluded, ROOT, type Run, within } from "./run.ts";
+import { Fatal, isExcluded, type Run, within } from "./run.ts";
+import {
+  closeSync,
+  createReadStream,
+  createWriteStream,
+  ftruncateSync,
+  lstatSync,
+  openSync,
+  readdirSync,
+  readlinkSync,
+  readSync,
+  rmdirSync,
+  rmSync,
+  type Stats,
+  statSync,
+} from "../../../../ground/platform/rights/fs.ts";
+import type { Database } from "../../accounts.ts";
 
 const BLOCK = 512;
 /** Archives are written in records of 20 blocks. */
@@ -89,7 +103,6 @@ async function* inRecords(source: AsyncIterable<Buffer>, before: number): AsyncG
 class Packer {
   /** inode of the archive itself, which does not go into itself */
   archive: number | undefined;
-  private readonly owner: TarOwner;
   private readonly at: number | undefined;
   /** by inode, the first names of files that have several */
   private readonly first = new Map<number, string>();
@@ -100,12 +113,19 @@ class Packer {
     private readonly run: Run,
     private readonly times: ReadonlyMap<string, number>,
   ) {
-    const { asked } = run;
-    const [user, uid] = ownerOf(asked.value("owner"), ROOT.uid);
-    const [group, gid] = ownerOf(asked.value("group"), ROOT.gid);
-    const bare = asked.has("numeric-owner");
-    this.owner = { user: bare ? "" : user, group: bare ? "" : group, uid, gid };
-    this.at = this.givenTime(asked.value("mtime"));
+    this.at = this.givenTime(run.asked.value("mtime"));
+  }
+
+  private ownerOf(stats: Stats): TarOwner {
+    const { asked, accounts } = this.run;
+    // --owner and --group take `etcd`, `etcd:998` and `998`
+    const one = (database: Database, own: number, given = String(own)): readonly [name: string, id: number] => {
+      const [name = "", number] = given.split(":");
+      const id = Number(number ?? accounts.id(database, name) ?? own);
+      return [asked.has("numeric-owner") ? "" : /^\d+$/.test(name) ? accounts.name(database, id, "") : name, id];
+    };
+    const [[user, uid], [group, gid]] = [one("passwd", stats.uid, asked.value("owner")), one("group", stats.gid, asked.value("group"))];
+    return { user, group, uid, gid };
   }
 
   /** --mtime: a date, or a file whose time it is to be */
@@ -140,7 +160,7 @@ class Packer {
     if (stats.ino === this.archive) return run.note(`${name}: file is the archive; not dumped`);
     if (stats.isSocket()) return run.note(`${name}: socket ignored`);
     const path = run.memberName(name);
-    const common = { path, mode: stats.mode & 0o7777, at: this.at ?? Math.floor(stats.mtimeMs / 1000), size: 0, target: "", owner: this.owner };
+    const common = { path, mode: stats.mode & 0o7777, at: this.at ?? Math.floor(stats.mtimeMs / 1000), size: 0, target: "", owner: this.ownerOf(stats) };
     const isNew = common.at > (this.times.get(path) ?? -Infinity);
     const twin = this.first.get(stats.ino);
     if (stats.isDirectory()) {
@@ -187,14 +207,6 @@ class Packer {
       else if (readdirSync(real).length === 0) rmdirSync(real);
     }
   }
-}
-
-/** `etcd`, `etcd:998` and `998` */
-function ownerOf(text: string | undefined, id: number): readonly [name: string, id: number] {
-  if (text === undefined) return ["root", id];
-  const [name = "", number] = text.split(":");
-  if (/^\d+$/.test(name)) return [name === "0" ? "root" : "", Number(name)];
-  return [name, Number(number ?? id)];
 }
 
 /** So many bytes of a file: one that grows meanwhile goes in as long as it was, one that shrinks is filled up. */

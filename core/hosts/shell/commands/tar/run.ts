@@ -8,6 +8,7 @@ import type { TarEntry, TarOwner } from "../../tar-archive.ts";
 import type { HostFiles } from "../../world.ts";
 import { unfollowed } from "../unfollowed.ts";
 import type { Arguments } from "./arguments.ts";
+import { Accounts } from "../../accounts.ts";
 
 /** It cannot go on. */
 export class Fatal extends Error {}
@@ -27,6 +28,7 @@ export class Run {
     readonly io: ProgramIo,
     readonly asked: Arguments,
     private readonly files: HostFiles,
+    readonly accounts = new Accounts(files),
   ) {}
 
   /** of the archive; "-" is a stream */

@@ -1,6 +1,4 @@
 /** tar -x, -t and -d: the members of an archive, as files, as a list, or beside what lies there. */
-import { chmodSync, closeSync, createReadStream, linkSync, lstatSync, lutimesSync, mkdirSync, openSync, rmSync, symlinkSync, utimesSync } from "node:fs";
-import { open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { begun, GzipError, isPacked, unpacked } from "../../gzip-stream.ts";
 import { fileError } from "../../../../programs/text/file-errors.ts";
@@ -9,7 +7,22 @@ import { ArchiveError, CutArchiveError, readTar, type TarEntry } from "../../tar
 import { unfollowed } from "../unfollowed.ts";
 import type { Member } from "./arguments.ts";
 import { compare } from "./compare.ts";
-import { Fatal, isExcluded, type Run, within } from "./run.ts";
+import { Fatal, isExcluded, ROOT, type Run, within } from "./run.ts";
+import {
+  chmodSync,
+  closeSync,
+  createReadStream,
+  keepOwner,
+  linkSync,
+  lstatSync,
+  lutimesSync,
+  mkdirSync,
+  open,
+  openSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+} from "../../../../ground/platform/rights/fs.ts";
 
 /** First bytes of what bzip2, xz and zstd write. */
 const OTHER_PACKERS = /^(?:BZh|\xfd7zXZ|\x28\xb5\x2f\xfd)/;
@@ -153,6 +166,7 @@ class Extraction {
       mkdirSync(dirname(real), { recursive: true });
       if (before?.isDirectory() === false) rmSync(real);
       await this.make(entry, real, data);
+      this.give(real, entry);
       if (entry.kind === "twin" || asked.has("touch")) return;
       lutimesSync(real, entry.at, entry.at);
     } catch (error) {
@@ -176,10 +190,18 @@ class Extraction {
     chmodSync(real, entry.mode);
   }
 
+  /** Names count before numbers: another host may number its users otherwise. */
+  private give(real: string, { owner = ROOT }: TarEntry): void {
+    const { asked, accounts } = this.run;
+    if (asked.has("no-same-owner")) return;
+    const named = { uid: accounts.id("passwd", owner.user) ?? owner.uid, gid: accounts.id("group", owner.group) ?? owner.gid };
+    keepOwner(real, asked.has("numeric-owner") ? owner : named);
+  }
+
   end(): void {
     for (const { real, entry } of this.folders.toReversed()) {
-      // whoever runs the lab must get in, too
-      chmodSync(real, entry.mode | 0o700);
+      this.give(real, entry);
+      chmodSync(real, entry.mode);
       if (!this.run.asked.has("touch")) utimesSync(real, entry.at, entry.at);
     }
   }

@@ -1,10 +1,10 @@
 /** What leads from one command to another: break, return, exit, eval, source, exec, command, type and their like. */
-import { readFileSync } from "node:fs";
 import { ExitJump, LoopJump, ReturnJump } from "../jumps.ts";
 import { BUILT_IN, SHELLS } from "../programs.ts";
 import { fileError } from "../../../../programs/text/file-errors.ts";
 import { wholeQuoted } from "../quote.ts";
 import type { Builtin, BuiltinCall, Builtins } from "./builtin.ts";
+import { readFileSync } from "../../../../ground/platform/rights/fs.ts";
 
 const KEYWORDS = new Set("if then elif else fi for while until do done case esac in function select time { } ! [[ ]] coproc".split(" "));
 

@@ -1,8 +1,8 @@
 /** cd, pwd, pushd, popd and dirs. */
-import { statSync } from "node:fs";
 import { posix } from "node:path";
 import { fileError } from "../../../../programs/text/file-errors.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
+import { accessSync, constants, statSync } from "../../../../ground/platform/rights/fs.ts";
 
 /** @returns what is the matter with it */
 function go({ shell, run }: BuiltinCall, name: string): string | undefined {
@@ -11,6 +11,7 @@ function go({ shell, run }: BuiltinCall, name: string): string | undefined {
     const info = statSync(run.host.files.real(path), { throwIfNoEntry: false });
     if (info === undefined) return "No such file or directory";
     if (!info.isDirectory()) return "Not a directory";
+    accessSync(run.host.files.real(path), constants.X_OK);
   } catch (error) {
     return fileError(error);
   }

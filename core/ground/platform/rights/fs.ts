@@ -1,0 +1,137 @@
+/**
+ * `node:fs` for programs that may run on a lab's host: the same calls, which there heed and keep owners and rights as a kernel would, and
+ * fail with the same errors. For all other paths they are node's own. It teaches; it is no wall against whoever sits at the terminal.
+ */
+import fs from "node:fs";
+import { type Afterwards, HostFile } from "./host-file.ts";
+import { currentUser } from "./user.ts";
+
+export { closeSync, constants, fstatSync, ftruncateSync, readSync, realpathSync, type Stats, statfsSync, writeSync } from "node:fs";
+
+const { R_OK, W_OK, O_WRONLY, O_RDWR, O_CREAT } = fs.constants;
+
+/** Looks at a call before it is made; the arguments are those behind the path. @throws what the kernel would answer */
+type Rule = (file: HostFile, ...rest: never[]) => Afterwards;
+type Options = { readonly mode?: number; readonly recursive?: boolean } | undefined;
+type Call = (...args: unknown[]) => unknown;
+
+function guarded<Name extends keyof typeof fs>(name: Name, call: string, rule: Rule): (typeof fs)[Name] {
+  return ((path: unknown, ...rest: never[]) => {
+    const file = HostFile.at(path, call);
+    const afterwards = file && rule(file, ...rest);
+    const result = (fs[name] as Call)(path, ...rest);
+    afterwards?.();
+    return file !== undefined && result instanceof fs.Stats ? file.overlay(result) : result;
+  }) as (typeof fs)[Name];
+}
+
+function promised<Name extends keyof typeof fs.promises>(name: Name, rule: Rule): (typeof fs.promises)[Name] {
+  return (async (path: unknown, ...rest: never[]) => {
+    const file = HostFile.at(path, name);
+    const afterwards = file && rule(file, ...rest);
+    const result = await (fs.promises[name] as Call)(path, ...rest);
+    afterwards?.();
+    return file !== undefined && result instanceof fs.Stats ? file.overlay(result) : result;
+  }) as (typeof fs.promises)[Name];
+}
+
+function opening(file: HostFile, flags: string | number = "r", mode = 0o666): Afterwards {
+  const bits = typeof flags === "number" ? flags : (flags.startsWith("r") ? 0 : O_CREAT | O_WRONLY) | (flags.includes("+") ? O_RDWR : 0);
+  file.need(bits & O_RDWR ? R_OK | W_OK : bits & O_WRONLY ? W_OK : R_OK);
+  return bits & O_CREAT ? file.create(mode) : undefined;
+}
+
+const looking: Rule = () => undefined;
+const reading: Rule = (file) => file.need(R_OK);
+const writing: Rule = (file, _data: unknown, options: Options) => opening(file, "w", options?.mode);
+const making: Rule = (file, options: Options) => file.create(options?.mode ?? 0o777, options?.recursive);
+const removing: Rule = (file, options: Options) => file.remove(options?.recursive);
+
+const renaming: Rule = (file, to: string) => {
+  const steps = [file.remove(), file.name(HostFile.at(to, "rename"))].reverse();
+  return () => steps.forEach((step) => step?.());
+};
+
+/** A file that is there keeps its mode, as with cp(1); node would give it that of the source. */
+const copying: Rule = (file, to: string) => {
+  file.need(R_OK);
+  const target = HostFile.at(to, "open");
+  const mode = (target?.stats() ?? file.stats())?.mode;
+  if (target === undefined || mode === undefined) return undefined;
+  return opening(target, "w", mode) ?? (() => target.keepMode(mode));
+};
+
+export const statSync = guarded("statSync", "stat", looking);
+export const lstatSync = guarded("lstatSync", "lstat", looking);
+export const readlinkSync = guarded("readlinkSync", "readlink", looking);
+export const openSync = guarded("openSync", "open", opening);
+export const readFileSync = guarded("readFileSync", "open", reading);
+export const readdirSync = guarded("readdirSync", "open", reading);
+export const createReadStream = guarded("createReadStream", "open", reading);
+export const writeFileSync = guarded("writeFileSync", "open", writing);
+export const appendFileSync = guarded("appendFileSync", "open", writing);
+export const createWriteStream = guarded("createWriteStream", "open", (file, options: Options) => opening(file, "w", options?.mode));
+export const truncateSync = guarded("truncateSync", "open", (file) => file.need(W_OK));
+export const copyFileSync = guarded("copyFileSync", "open", copying);
+export const mkdirSync = guarded("mkdirSync", "mkdir", making);
+export const rmSync = guarded("rmSync", "unlink", removing);
+export const unlinkSync = guarded("unlinkSync", "unlink", removing);
+export const rmdirSync = guarded("rmdirSync", "rmdir", removing);
+export const renameSync = guarded("renameSync", "rename", renaming);
+export const linkSync = guarded("linkSync", "link", (file, to: string) => file.name(HostFile.at(to, "link")));
+export const utimesSync = guarded("utimesSync", "utime", (file) => file.touch());
+export const lutimesSync = guarded("lutimesSync", "lutime", (file) => file.touch());
+
+export const open = promised("open", opening);
+export const stat = promised("stat", looking);
+export const readdir = promised("readdir", reading);
+export const mkdir = promised("mkdir", making);
+export const rename = promised("rename", renaming);
+export const rm = promised("rm", removing);
+
+export function accessSync(path: string, rights: number): void {
+  const file = HostFile.at(path, "access");
+  if (file?.stats() === undefined) fs.accessSync(path, rights);
+  else file.need(rights);
+}
+
+export function existsSync(path: string): boolean {
+  try {
+    return statSync(path, { throwIfNoEntry: false }) !== undefined;
+  } catch {
+    return false;
+  }
+}
+
+export const symlinkSync: typeof fs.symlinkSync = (target, path, type) => {
+  HostFile.at(path, "symlink")?.create(undefined);
+  fs.symlinkSync(target, path, type);
+};
+
+export function cpSync(from: string, to: string, options: fs.CopySyncOptions): void {
+  const steps: Afterwards[] = [];
+  const filter = (source: string, target: string): boolean => {
+    const file = HostFile.at(source, "open");
+    steps.push(file && copying(file, target as never));
+    return true;
+  };
+  fs.cpSync(from, to, { ...options, filter });
+  for (const step of steps) step?.();
+}
+
+export function chmodSync(path: string, mode: number): void {
+  const file = HostFile.at(path, "chmod");
+  if (file?.stats() === undefined) fs.chmodSync(path, mode);
+  else file.chmod(mode);
+}
+
+/** Of a link itself. Owners on this machine are never changed. */
+export function chownSync(path: string, uid: number, gid: number): void {
+  lstatSync(path);
+  HostFile.at(path, "chown")?.chown(uid, gid);
+}
+
+/** As `cp -p`, tar and gzip do: a copy gets the owner of its original where root makes it. */
+export function keepOwner(path: string, { uid, gid }: { readonly uid: number; readonly gid: number }): void {
+  if (currentUser().uid === 0) chownSync(path, uid, gid);
+}

@@ -1,0 +1,42 @@
+/** Makes rights count on a host. One that was stored before they did goes on as it was, where that makes a difference. */
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { replaceFile } from "../../ground/platform/node/replace-file.ts";
+import { chmodSync, mkdirSync } from "../../ground/platform/rights/fs.ts";
+import { Owners } from "../../ground/platform/rights/owners.ts";
+import { Accounts, ALL_ROOT } from "../shell/accounts.ts";
+import { UnitFolder } from "../units/unit-folder.ts";
+import type { HostTree } from "./host-tree.ts";
+
+const NOTE = `This host was stored by a Quorum Lab that kept no owners of files, so everything here still runs with root's rights.
+To make users count: add those that are missing (useradd), give them their files (chown -R), and remove this file.
+`;
+
+/** @param file where the owners are kept */
+export function openOwners(tree: HostTree, file: string): Owners {
+  const isFirst = (statSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0;
+  if (isFirst && namesUsers(tree)) replaceFile(tree.real(ALL_ROOT), NOTE);
+  const owners = new Owners(tree.root, file);
+  owners.compact();
+  // /tmp comes last: its mode is the first line of the file
+  for (const [folder, mode] of Object.entries(isFirst ? { "/root": 0o700, "/tmp": 0o1777 } : {})) {
+    mkdirSync(tree.real(folder), { recursive: true });
+    chmodSync(tree.real(folder), mode);
+  }
+  return owners;
+}
+
+/** In its accounts, its units or its cron jobs. */
+function namesUsers(tree: HostTree): boolean {
+  if (!existsSync(tree.real("/etc"))) return false;
+  const kind = (name: string): ReturnType<typeof statSync> => statSync(tree.real(name), { throwIfNoEntry: false });
+  const folder = new UnitFolder(tree);
+  const units = folder.names().flatMap((name) => folder.read(name) ?? []);
+  const inside = (name: string): string[] => (kind(name)?.isDirectory() ? readdirSync(tree.real(name)) : []);
+  const tables = ["/etc/crontab", ...inside("/etc/cron.d").map((name) => `/etc/cron.d/${name}`)];
+  return (
+    new Accounts(tree).rows("passwd").some(([name]) => name !== "root" && name !== "nobody") ||
+    units.some((unit) => [unit, ...unit.dropIns].some(({ text }) => /^\s*(User|Group)\s*=\s*(?!root\b)\S/m.test(text))) ||
+    inside("/var/spool/cron/crontabs").some((name) => name !== "root") ||
+    tables.some((name) => kind(name)?.isFile() && /^\s*(@\w+|[\d*]\S*(\s+\S+){4})\s+(?!root\b)\S/m.test(readFileSync(tree.real(name), "utf8")))
+  );
+}

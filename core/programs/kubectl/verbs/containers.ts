@@ -1,0 +1,136 @@
+/** Verbs that reach into a pod's containers: logs, exec and cp. */
+import { posix } from "node:path";
+import { flag, type KubectlCommand } from "../command.ts";
+import { pathOf } from "../connection/discovery.ts";
+import { KubectlError, StatusError } from "../failures.ts";
+import { isObject, type Json, mapsAt, textAt } from "../objects/json.ts";
+import type { Session } from "../session.ts";
+import { selectorText } from "../describers/page.ts";
+
+const nameOf = (pod: Json): string => textAt(pod, "metadata.name");
+const container = flag.string("container", "which container", { shorthand: "c" });
+
+async function podsPath(session: Session, pod?: Json, below?: string): Promise<string> {
+  return pathOf(await session.discovery.resolve("pods"), session.namespace, pod && nameOf(pod), below);
+}
+
+async function labelled(session: Session, labelSelector: string): Promise<readonly Json[]> {
+  return mapsAt(await session.client.get(await podsPath(session), { query: { labelSelector } }), "items");
+}
+
+/** The pods that POD or TYPE/NAME stands for, those that run first; at least one. */
+async function podsOf(session: Session, word: string): Promise<readonly Json[]> {
+  const [type = "", name] = word.includes("/") ? word.split("/") : ["pods", word];
+  const mapping = await session.discovery.resolve(type);
+  const object = await session.client.get(pathOf(mapping, session.namespace, name));
+  if (mapping.kind === "Pod") return [object];
+  const selector = isObject(object["spec"]) ? object["spec"]["selector"] : undefined;
+  if (selector === undefined) throw new KubectlError(`selector for *v1.${mapping.kind} not implemented`);
+  // services and replication controllers have plain labels there
+  const pods = await labelled(session, selectorText(mapping.group === "" ? { matchLabels: selector } : selector));
+  if (pods.length === 0) throw new KubectlError(`no pods found for ${word}`);
+  const runs = (pod: Json): number => Number(textAt(pod, "status.phase") === "Running");
+  return pods.toSorted((a, b) => runs(b) - runs(a));
+}
+
+async function loggedPods(session: Session): Promise<readonly Json[]> {
+  const [[word], selector] = [session.args, session.flags.string("selector")];
+  if (word !== undefined && selector !== "") throw session.usage("only a selector (-l) or a POD name is allowed");
+  if (selector !== "") return labelled(session, selector);
+  if (word === undefined)
+    throw session.usage("expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command");
+  const pods = await podsOf(session, word).catch((error: unknown) => {
+    if (!(error instanceof StatusError) || error.reason !== "NotFound") throw error;
+    throw new KubectlError(`error from server (NotFound): ${error.message} in namespace ${JSON.stringify(session.namespace)}`);
+  });
+  if (pods.length > 1) session.warn(`Found ${pods.length} pods, using pod/${nameOf(pods[0]!)}\n`);
+  return pods.slice(0, 1);
+}
+
+/** Lines of each pod that a selector has found, unless more are asked for. */
+const SELECTOR_TAIL = 10;
+
+async function printLog(session: Session, pod: Json): Promise<void> {
+  const { flags } = session;
+  const on = (name: string): string | undefined => (flags.bool(name) ? "true" : undefined);
+  const since = Math.round(flags.durationMs("since") / 1000);
+  const tail = flags.changed("selector") && !flags.changed("tail") ? SELECTOR_TAIL : flags.int("tail");
+  const query = {
+    container: flags.string("container") || session.args[1],
+    follow: on("follow"),
+    previous: on("previous"),
+    timestamps: on("timestamps"),
+    tailLines: tail < 0 ? undefined : String(tail),
+    sinceSeconds: since > 0 ? String(since) : undefined,
+  };
+  const stream = await session.client.stream(await podsPath(session, pod, "log"), { query, accept: "*/*" });
+  for await (const chunk of stream.chunks) session.io.stdout.write(chunk);
+}
+
+const logs: KubectlCommand = {
+  name: "logs",
+  use: "[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]",
+  short: "Print what a container wrote",
+  flags: [
+    container,
+    flag.string("selector", "of all pods with these labels", { shorthand: "l" }),
+    flag.bool("follow", "go on as more comes", { shorthand: "f" }),
+    flag.bool("previous", "of the container that ran before", { shorthand: "p" }),
+    flag.int("tail", -1, "only so many last lines"),
+    flag.bool("timestamps", "with times"),
+    flag.duration("since", "0s", "only as old as this"),
+  ],
+  run: async (session) => {
+    const pods = await loggedPods(session);
+    if (pods.length === 0) session.warn(`No resources found in ${session.namespace} namespace.\n`);
+    if (session.flags.bool("follow")) await Promise.all(pods.map((pod) => printLog(session, pod)));
+    else for (const pod of pods) await printLog(session, pod);
+    return undefined;
+  },
+};
+
+/** A host's shell enters the pods in which something runs by itself. Of all others the server tells why there is nothing to enter. */
+const exec: KubectlCommand = {
+  name: "exec",
+  use: "(POD | TYPE/NAME) [-c CONTAINER] -- COMMAND [args...]",
+  short: "Run a command in a container",
+  flags: [container, flag.bool("stdin", "pass the input on", { shorthand: "i" }), flag.bool("tty", "it is a terminal", { shorthand: "t" })],
+  run: async (session) => {
+    const [word, command] = session.args;
+    if (word === undefined) throw new KubectlError("pod, type/name or --filename must be specified");
+    const [pod] = await podsOf(session, word);
+    await session.client.get(await podsPath(session, pod, "exec"), {
+      query: { command, stdout: "true", container: session.flags.string("container") || undefined },
+    });
+    return 1;
+  },
+};
+
+/** As kubectl does it, by tar on both sides. "$@" runs a command in the container. */
+const COPY = {
+  out: '"$@" tar cf - -C "$FOLDER" "$NAME" > "$T.tar" && tar xof "$T.tar" -C "$T" && cp -rT "$T/$NAME" "$LOCAL"',
+  in: 'cp -rT "$LOCAL" "$T/$NAME" && tar cf - -C "$T" "$NAME" | "$@" tar xmf - -C "$FOLDER"',
+} as const;
+
+const cp: KubectlCommand = {
+  name: "cp",
+  use: "<file-spec-src> <file-spec-dest>",
+  short: "Copy files to and from a container that has tar",
+  flags: [container],
+  run: async (session) => {
+    const { args, flags, io } = session;
+    if (args.length !== 2) throw new KubectlError("source and destination are required");
+    const [from, to] = args.map((word) => /^(?:([^/:]+)\/)?([^/:]+):(.*)$/.exec(word));
+    if (!from === !to) throw new KubectlError(`one of src or dest must be a ${from ? "local" : "remote"} file specification`);
+    const [, namespace = session.namespace, pod = "", path = ""] = (from ?? to)!;
+    const LOCAL = args[from ? 1 : 0]!;
+    if (path === "" || LOCAL === "") throw new KubectlError("filepath can not be empty");
+    const remote = to && path.endsWith("/") ? path + posix.basename(LOCAL) : path;
+    const passed = ["container", "kubeconfig", "context"].filter((name) => flags.changed(name)).map((name) => `--${name}=${flags.string(name)}`);
+    const script = `T=$(mktemp -d) || exit; trap 'rm -rf "$T" "$T.tar"' EXIT; ${from ? COPY.out : COPY.in}`;
+    const inside = ["kubectl", "exec", "-i", "-n", namespace, ...passed, pod, "--"];
+    return (await io.spawn?.(["bash", "-c", script, "kubectl", ...inside], { LOCAL, FOLDER: posix.dirname(remote), NAME: posix.basename(remote) })) ?? 1;
+  },
+};
+
+export const containerCommands: readonly KubectlCommand[] = [logs, exec, cp];

@@ -1,0 +1,101 @@
+/** What people do in the field, reduced from public bug reports and guides. Those cases that need no lab stand in corpus/field.sh. */
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { PagesLab } from "./pages.ts";
+import { missing, needs } from "./quorum-lab.ts";
+
+let hosts: PagesLab;
+const out = async (lines: string): Promise<string> => (await hosts.run("m1", lines)).out.trimEnd();
+const says = (lines: string, expected: string | RegExp): Promise<void> => hosts.paste(["m1", lines, expected]);
+const soon = (lines: string, expected: string | RegExp): Promise<void> => hosts.paste(["m1", lines, expected, "eventually"]);
+
+function inLab(name: string, shape: Parameters<typeof PagesLab.open>[0], tests: () => void): void {
+  describe.skipIf(missing.length > 0)(name + needs, () => {
+    beforeAll(async () => void (hosts = await PagesLab.open(shape)));
+    afterAll(() => hosts.close());
+    tests();
+  });
+}
+
+const ETCD = "/usr/bin/etcd --config-file /etc/etcd/etcd.conf.yml";
+const unit = (...lines: string[]): string =>
+  `systemctl stop etcd\ncat > /etc/systemd/system/etcd.service <<'X'\n[Service]\nType=notify\n${lines.join("\n")}\nX\nsystemctl daemon-reload\n`;
+const START = 'systemctl start etcd; echo "start $?"; journalctl -u etcd -n 4 -o cat';
+
+inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
+  it("a command in a variable keeps words with an equals sign", () => says('CTL="etcdctl -w simple"; $CTL put a host=x < /dev/null; $CTL get a', "host=x"));
+
+  it("a watch in the background is ended by its process id", () => says('etcdctl watch foo > /tmp/w & kill $!; wait $!; echo "wait $?"', "wait 143"));
+
+  it("a unit does not start for a user that is not there", async () => {
+    await says("etcdctl snapshot save /tmp/s.db", "Snapshot saved");
+    await says(unit("User=etcd", `ExecStart=${ETCD}`) + START, /start 1\n.*user credentials[^]*217\/USER[^]*Failed to start etcd.service/);
+  });
+
+  it("User=etcd fails on what root has restored, until all of it is etcd's", async () => {
+    await out("useradd -r etcd; rm -rf /var/lib/etcd; etcdutl snapshot restore /tmp/s.db --data-dir /var/lib/etcd");
+    await says(START, /start 1\n.*"failed to list data directory".*"open \/var\/lib\/etcd: permission denied"/);
+    await says(`chown etcd: /var/lib/etcd; ${START}`, "cannot access member directory: open /var/lib/etcd/member/.touch: permission denied");
+    await says(`chown -R etcd: /var/lib/etcd; chmod 600 /etc/etcd/*.yml; ${START}`, "open /etc/etcd/etcd.conf.yml: permission denied");
+    await says(`chmod 644 /etc/etcd/*.yml; ${START}`, "start 0");
+    expect(await out("ps -ef | awk '/[e]tcd / {print $1}'")).toBe("etcd");
+  });
+
+  it("files are of whoever has made them: etcd, or a user's etcdctl", async () => {
+    await says("etcdctl defrag", "Finished");
+    expect(await out("find /var/lib/etcd ! -user etcd")).toBe("");
+    await says("sudo -u etcd etcdctl snapshot save /opt/s.db", "open /opt/s.db.part: permission denied");
+    expect(await out("systemctl stop etcd; etcdutl defrag --data-dir /var/lib/etcd; find /var/lib/etcd ! -user etcd")).toBe("/var/lib/etcd/member/snap/db");
+  });
+
+  it("through bash -c a unit is started when etcd is ready, and fails when etcd does", async () => {
+    await says(unit('ExecStart=/bin/bash -c "GOMAXPROCS=2 /usr/bin/etcd --no-such-flag"') + START, /start 1\n[^]*Failed to start etcd.service.*\nJob for etcd/);
+    const given = ["User=etcd", "ExecStartPre=+/bin/chown -R etcd /var/lib/etcd", "LogsDirectory=etcd"];
+    await out(`${unit(...given, `ExecStart=/bin/bash -c "${ETCD} 2> /var/log/etcd/log"`)}systemctl start etcd`);
+    await soon("systemctl is-active etcd; ps -C etcd -o user=; etcdctl get a", /^active\netcd\na\nhost=x/);
+  });
+
+  it("members that all listen on 0.0.0.0 get their own connections", async () => {
+    for (const host of ["m1", "m2"]) {
+      const listens = "--listen-client-urls http://0.0.0.0:2379 --listen-peer-urls http://0.0.0.0:2380";
+      const tells = `--advertise-client-urls http://${host}:2379 --initial-advertise-peer-urls http://${host}:2380`;
+      const command = `/usr/bin/etcd --name ${host} --data-dir /var/lib/new ${listens} ${tells} --initial-cluster m1=http://m1:2380,m2=http://m2:2380`;
+      await hosts.run(host, `${unit(`ExecStart=${command}`)}systemctl start --no-block etcd`);
+    }
+    await soon("etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy'", /^2$/m);
+  });
+});
+
+inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernetes: true }, () => {
+  it("certificates that an alias or a function gives are not given twice", async () => {
+    const files = "--cacert=$P/ca.crt --cert=$P/server.crt --key=$P/server.key";
+    await says(`P=/etc/kubernetes/pki/etcd; alias etcdctl='ETCDCTL_API=3 etcdctl ${files}'\netcdctl member list\nunalias etcdctl`, "started, m1");
+    await says(`etcdctl() { command etcdctl ${files} "$@"; }\netcdctl member list`, "started, m1");
+  });
+
+  it("etcd tells its version in its pod", () => soon("kubectl -n kube-system exec etcd-m1 -- etcd --version", /^etcd Version: 3\.6/));
+
+  it("kubeadm's map and containerd's unit are there", async () => {
+    await soon("kubectl -n kube-system get cm kubeadm-config -o yaml", "dataDir: /var/lib/etcd");
+    await says("systemctl status containerd --no-pager", /containerd container runtime[^]*active \(running\)/);
+    await says("systemctl stop containerd; crictl ps; systemctl start containerd", "containerd.sock: connect: no such file");
+  });
+
+  it("kubectl finds pods by their owners and labels", async () => {
+    await out("kubectl create job j --image=busybox -- true; kubectl create deployment d --image=nginx --replicas=2");
+    await soon("kubectl logs job/j && echo found", /busybox[^]*^found/m);
+    await soon("kubectl logs deploy/d", /nginx[^]*Found 2 pods, using pod\/d-/);
+    await soon("kubectl -n kube-system logs -l component=etcd --tail=1 | wc -l", /^1$/m);
+    await says("kubectl logs deploy/none", 'deployments.apps "none" not found in namespace "default"');
+    await says("kubectl exec deploy/d -- true", /pod d-\S+ is pretended/);
+  });
+
+  it("kubectl cp needs tar, which etcd's image lacks", async () => {
+    await says("kubectl cp kube-system/etcd-m1:/var/lib/etcd/member/snap/db /tmp/db", '"tar": executable file not found');
+    await says("kubectl cp a b", "one of src or dest must be a remote file specification");
+  });
+
+  it("metrics on 0.0.0.0 answer at the host's address", async () => {
+    await out("sed -i 's#metrics-urls=http://127.0.0.1#metrics-urls=http://0.0.0.0#' /etc/kubernetes/manifests/etcd.yaml");
+    await soon("pgrep -f 0.0.0.0:2381 && curl -s http://$(hostname -I | tr -d ' '):2381/health", '"health":"true"');
+  });
+});
