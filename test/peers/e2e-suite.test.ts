@@ -20,7 +20,7 @@ const FAST = [
 
 describe.skipIf(!hasSuite)(`etcd 3.4's end-to-end suite (${SUITE_FROM})`, () => {
   it("passes its fast part", { timeout: 180_000 }, async () => {
-    const { suite, folder } = await EtcdSuite.build();
+    const { suite, folder } = EtcdSuite.setUp();
     try {
       const known = await suite.names();
       const tests = FAST.filter((name) => known.includes(name));

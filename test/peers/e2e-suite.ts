@@ -1,22 +1,39 @@
 /**
- * etcd 3.4's own end-to-end suite, as Debian ships its source (golang-etcd-server-dev), built with Go and run against programs in a
- * folder. Its ports are fixed, so one run at a time.
+ * etcd 3.4's own end-to-end suite, as Debian ships its source (golang-etcd-server-dev), built by `npm run real-etcd` and run against
+ * programs in a folder. Its ports are fixed, so one run at a time.
  */
 import { execFile } from "node:child_process";
-import { cpSync, existsSync, mkdirSync, mkdtempSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { cache } from "./real-etcd/releases.ts";
 
 const GOPATH = "/usr/share/gocode";
 const SOURCE = join(GOPATH, "src/go.etcd.io/etcd");
 
-export const SUITE_FROM = "needs Go and etcd 3.4's sources: apt-get install golang-go golang-etcd-server-dev";
+export const SUITE_FROM = "needs Go and etcd 3.4's sources: apt-get install golang-go golang-etcd-server-dev, then npm run real-etcd";
 
-const hasGo = (process.env.PATH ?? "").split(":").some((folder) => existsSync(join(folder, "go")));
-export const hasSuite = hasGo && existsSync(join(SOURCE, "tests/e2e"));
+/** Other sources make another program: their files bear the date of their package. */
+const sourceDate = statSync(join(SOURCE, "tests/e2e/main_test.go"), { throwIfNoEntry: false })?.mtimeMs;
+const PROGRAM = join(cache, `e2e-3.4-${sourceDate}`);
+
+export const hasSuite = existsSync(PROGRAM);
 
 const run = promisify(execFile);
+
+/** Two minutes of Go's compiler, once for each user. @returns where the program lies; undefined without its sources */
+export async function buildSuite(): Promise<string | undefined> {
+  if (sourceDate === undefined) return undefined;
+  if (hasSuite) return PROGRAM;
+  const unfinished = `${PROGRAM}.${process.pid}`;
+  await run("go", ["test", "-vet=off", "-c", "-o", unfinished, "."], {
+    cwd: join(SOURCE, "tests/e2e"),
+    env: { ...process.env, GO111MODULE: "off", GOPATH, GOFLAGS: "" },
+  });
+  renameSync(unfinished, PROGRAM);
+  return PROGRAM;
+}
 
 export type Verdict = "PASS" | "FAIL" | "SKIP";
 
@@ -29,29 +46,23 @@ export interface SuiteResult {
 
 export class EtcdSuite {
   private constructor(
-    private readonly program: string,
     /** its tests' relative paths start here */
     private readonly cwd: string,
     private readonly fixtures: string,
   ) {}
 
-  /** Builds it in a folder of its own, which the caller removes. */
-  static async build(): Promise<{ suite: EtcdSuite; folder: string }> {
+  /** Gives it a folder of its own, which the caller removes. */
+  static setUp(): { suite: EtcdSuite; folder: string } {
     const folder = mkdtempSync(join(tmpdir(), "etcd-suite-"));
-    const program = join(folder, "e2e.test");
     const cwd = join(folder, "tests/e2e");
     const fixtures = join(folder, "integration/fixtures");
     mkdirSync(cwd, { recursive: true });
     cpSync(join(SOURCE, "integration/fixtures"), fixtures, { recursive: true });
-    await run("go", ["test", "-vet=off", "-c", "-o", program, "."], {
-      cwd: join(SOURCE, "tests/e2e"),
-      env: { ...process.env, GO111MODULE: "off", GOPATH, GOFLAGS: "" },
-    });
-    return { suite: new EtcdSuite(program, cwd, fixtures), folder };
+    return { suite: new EtcdSuite(cwd, fixtures), folder };
   }
 
   async names(): Promise<readonly string[]> {
-    const { stdout } = await run(this.program, ["-test.list", ".*"], { cwd: this.cwd });
+    const { stdout } = await run(PROGRAM, ["-test.list", ".*"], { cwd: this.cwd });
     return stdout.split("\n").filter((name) => name.startsWith("Test"));
   }
 
@@ -61,7 +72,7 @@ export class EtcdSuite {
    */
   async run(tests: readonly string[], binDir: string, timeoutSeconds: number): Promise<readonly SuiteResult[]> {
     const args = ["-test.v", `-test.timeout=${timeoutSeconds}s`, `-test.run=^(${tests.join("|")})$`, `-bin-dir=${binDir}`, `-cert-dir=${this.fixtures}`];
-    const output = await run(this.program, args, { cwd: this.cwd, maxBuffer: 1 << 28 }).then(
+    const output = await run(PROGRAM, args, { cwd: this.cwd, maxBuffer: 1 << 28 }).then(
       ({ stdout }) => stdout,
       (error: { stdout?: string; message: string }) => error.stdout ?? error.message,
     );

@@ -25,7 +25,7 @@ function reasonOf(test: string, { verdict, said }: SuiteResult): string {
   return verdict === "FAIL" ? (reasons[test] ?? said) : "";
 }
 
-const { suite, folder } = await EtcdSuite.build();
+const { suite, folder } = EtcdSuite.setUp();
 let failed = 0;
 try {
   process.stdout.write("| test | ours | real | reason, or what it said |\n|---|---|---|---|\n");

@@ -1,7 +1,8 @@
-/** `npm run real-etcd`: builds the programs of each pinned release that are not there yet. Wants Go and its module proxy. */
+/** `npm run real-etcd`: builds what is not there yet of each pinned release, and etcd 3.4's end-to-end suite. Wants Go and its module proxy. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { SUITE_FROM, buildSuite } from "../e2e-suite.ts";
 import { type Release, isBuilt, pinnedReleases } from "./releases.ts";
 
 /** @returns why there are no programs, or undefined */
@@ -32,3 +33,9 @@ for (const release of pinnedReleases) {
   if (failure !== undefined) process.exitCode = 1;
   process.stdout.write(`etcd ${release.version}: ${failure ?? release.folder}\n`);
 }
+
+const suite = await buildSuite().catch((error: Error) => {
+  process.exitCode = 1;
+  return error.message;
+});
+process.stdout.write(`etcd 3.4's end-to-end suite: ${suite ?? SUITE_FROM}\n`);
