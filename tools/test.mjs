@@ -10,7 +10,7 @@
  * did not come again. They stay failures.
  */
 import { spawn } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, rmSync, statfsSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Outcome, readReport } from "./test-outcome.mjs";
@@ -18,7 +18,6 @@ import { Outcome, readReport } from "./test-outcome.mjs";
 const project = fileURLToPath(new URL("..", import.meta.url));
 const results = join(project, "test", "results");
 const cache = join(project, "node_modules", ".cache");
-const bin = (name) => join(project, "node_modules", ".bin", name);
 const outcome = new Outcome();
 /** files that failed */
 const MOST_RUN_AGAIN = 4;
@@ -32,6 +31,8 @@ const env = { ...process.env, OUR_ETCD: process.env.OUR_ETCD ?? join(project, "d
 delete env.NODE_EXTRA_CA_CERTS;
 // the labs of whoever runs the tests may have another API server: those of the tests have ours
 delete env.KUBE_APISERVER;
+// kubectl, real members and the type checker are Go programs that live briefly: with fewer collections they take a sixth less
+env.GOGC ??= "300";
 // hundreds of members sync their disks: a fifth of the time, which tells nothing that a killed process would not
 const MEMORY = "/dev/shm";
 const MEMORY_WANTED = 8 * 1024 ** 3;
@@ -43,6 +44,13 @@ if (env.TMPDIR === undefined && existsSync(MEMORY)) {
     process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
     for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(130));
   }
+}
+
+/** The script of a package's program, for node: what lies in node_modules/.bin cannot be started on Windows without a shell. */
+function bin(name, from = name) {
+  const folder = join(project, "node_modules", from);
+  const { bin } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+  return join(folder, typeof bin === "string" ? bin : bin[name]);
 }
 
 function run(command, args, { quiet = false } = {}) {
@@ -79,9 +87,13 @@ async function runFiles(name, paths, extra, beside) {
   const report = join(results, `${name}.json`);
   rmSync(report, { force: true });
   if (!beside) console.log(`\n# ${name}`);
-  const { code, output } = await run(bin("vitest"), ["run", ...paths, "--reporter=default", "--reporter=json", `--outputFile.json=${report}`, ...extra], {
-    quiet: beside,
-  });
+  const { code, output } = await run(
+    process.execPath,
+    [bin("vitest"), "run", ...paths, "--reporter=default", "--reporter=json", `--outputFile.json=${report}`, ...extra],
+    {
+      quiet: beside,
+    },
+  );
   if (beside) {
     console.log(`\n# ${name}\n${output.trimEnd()}`);
     const [, account] = output.split(/^.*Failed (?:Tests|Suites) \d+.*$/m);
@@ -101,12 +113,16 @@ const vitest = async (...how) => outcome.addFiles(await runFiles(...how));
 const staticChecks = [
   ["catalogues name all there is", process.execPath, ["tools/catalogues.mjs", "--check"]],
   ["codecs are as their schemas generate them", process.execPath, ["tools/protogen/generate.mjs", "--check"]],
-  ["written as the formatter writes", bin("oxfmt"), ["--check"]],
-  ["types and lint", bin("oxlint"), ["--type-aware", "--type-check", "."]],
-  ["lint of the window", bin("eslint"), ["--max-warnings", "0", "renderer/**/*.svelte", "renderer/**/*.svelte.ts"]],
-  ["types of the window", bin("svelte-check"), ["--tsconfig", "renderer/tsconfig.json", "--fail-on-warnings"]],
-  ["import directions", bin("depcruise"), ["--config", ".dependency-cruiser.cjs", "core", "electron", "renderer", "test"]],
-  ["dead code", bin("knip"), ["--no-progress"]],
+  ["written as the formatter writes", process.execPath, [bin("oxfmt"), "--check"]],
+  ["types and lint", process.execPath, [bin("oxlint"), "--type-aware", "--type-check", "."]],
+  ["lint of the window", process.execPath, [bin("eslint"), "--max-warnings", "0", "renderer/**/*.svelte", "renderer/**/*.svelte.ts"]],
+  ["types of the window", process.execPath, [bin("svelte-check"), "--tsconfig", "renderer/tsconfig.json", "--fail-on-warnings"]],
+  [
+    "import directions",
+    process.execPath,
+    [bin("depcruise", "dependency-cruiser"), "--config", ".dependency-cruiser.cjs", "core", "electron", "renderer", "test"],
+  ],
+  ["dead code", process.execPath, [bin("knip"), "--no-progress"]],
 ];
 
 /** Unit tests of what is not in `core`, and of its decoders with whatever comes. */
@@ -159,6 +175,7 @@ const parts = {
   peers: (beside) => vitest("peers", ["test/peers", "test/kube"], ["--maxWorkers=2"], beside),
   shell: (beside) => vitest("shell", ["test/shell"], ["--maxWorkers=2"], beside),
   packages: (beside) => vitest("packages", ["test/packages"], ["--maxWorkers=1"], beside),
+  platforms: (beside) => vitest("platforms", ["test/platforms"], ["--maxWorkers=2"], beside),
   /** some short ones in a whole run; by itself every drill with three seeds, six at once: they wait most of the time */
   async drills(beside) {
     if (!beside) {
@@ -171,8 +188,8 @@ const parts = {
   electron: (beside) => vitest("electron", ["test/window/electron.test.ts"], [], beside),
 };
 /** While the programs are built, what does without them; then the long ones: the short ones fill what is left at the end. */
-const whole = ["static", "unit", "window", "peers", "member", "shell", "simulation", "drills", "packages", "fuzz", "electron", "raft"];
-const needsBuild = new Set(["member", "peers", "shell", "packages", "drills", "window", "electron"]);
+const whole = ["static", "unit", "window", "peers", "member", "shell", "platforms", "simulation", "drills", "packages", "fuzz", "electron", "raft"];
+const needsBuild = new Set(["member", "peers", "shell", "platforms", "packages", "drills", "window", "electron"]);
 let built;
 const build = () => (built ??= check("build", process.execPath, ["tools/build.mjs", "--if-stale"]));
 
