@@ -286,12 +286,15 @@ export class LabHostMachine implements ShellHost {
     const running = asUser(ROOT, () => start((data, stream) => (stream === "out" ? io.stdout : io.stderr).write(this.files.shownText(data.toString("utf8")))));
     void running.ready.then(() => this.notifyReady(io));
     const onAbort = (): void => {
-      if (io.signal.reason === "SIGINT") running.signal("SIGINT");
+      const reason: unknown = io.signal.reason;
+      if (reason === "SIGINT" || reason === "SIGKILL") running.signal(reason);
       running.stop(5000);
     };
     if (io.signal.aborted) onAbort();
     else io.signal.addEventListener("abort", onAbort, { once: true });
+    const unlisten = io.job?.onStop((stopped) => this.signal(running.pid ?? 0, stopped ? "SIGSTOP" : "SIGCONT"));
     const end = await running.ended;
+    unlisten?.();
     io.signal.removeEventListener("abort", onAbort);
     if (end.failure !== "") io.stderr.write(`bash: ${program}: ${end.failure}\n`);
     if (end.signal !== null) return end.signal === "SIGKILL" ? 137 : 143;

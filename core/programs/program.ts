@@ -26,6 +26,12 @@ export interface ProgramIo {
   readonly umask?: number;
   /** Aborted on Ctrl-C or SIGTERM, with reason "SIGINT" or "SIGTERM". */
   readonly signal: AbortSignal;
+  /** Ctrl-Z and SIGSTOP, for a program that does more than read and write. Absent where the system itself stops the process. */
+  readonly job?: {
+    onStop(listener: (stopped: boolean) => void): () => void;
+    /** undefined while it runs */
+    continued(): Promise<void> | undefined;
+  };
   /** Says that signals may end the program on the spot, as they end any that does not catch them. Absent where there is no process of its own. */
   leaveSignals?(): void;
   /**
@@ -40,6 +46,8 @@ export interface ProgramIo {
 export interface OpenDescriptor {
   /** this machine's number of it; a pipe has none */
   readonly file: number | undefined;
+  /** the input that the login came with, and no file, pipe or here-document */
+  readonly ofLogin: boolean;
   /** Calls `listener` when the last of those who hold it has closed it. */
   onClose(listener: () => void): void;
 }

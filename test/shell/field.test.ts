@@ -26,6 +26,20 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
 
   it("a watch in the background is ended by its process id", () => says('etcdctl watch foo > /tmp/w & kill $!; wait $!; echo "wait $?"', "wait 143"));
 
+  it("a stopped holder of a lease loses it", async () => {
+    await out("L=$(etcdctl lease grant 2 | cut -d' ' -f2); etcdctl lease keep-alive $L > /tmp/kept &");
+    await soon("cat /tmp/kept", "lease");
+    await soon("kill -STOP $!; etcdctl lease timetolive $L", "already expired");
+    await says("kill -CONT $!; wait $!; cat /tmp/kept", "expired or revoked");
+  });
+
+  it("a script is the same behind ssh, in its input and in a unit", async () => {
+    const script = "trap 'echo bye $(hostname)' EXIT; a=(1 2); cat <(echo ${a[1]})";
+    await out(`cat > /tmp/s <<'X'\n${script}\nX`);
+    expect(await out('ssh m2 < /tmp/s; ssh m2 "$(cat /tmp/s)"; cat /tmp/s | ssh m2; hostname')).toBe(`${"2\nbye m2\n".repeat(3)}m1`);
+    await says("systemd-run --wait -u s bash /tmp/s; journalctl -u s -o cat", "2\nbye m1");
+  });
+
   it("a unit does not start for a user that is not there", async () => {
     await says("etcdctl snapshot save /tmp/s.db", "Snapshot saved");
     await says(unit("User=etcd", `ExecStart=${ETCD}`) + START, /start 1\n.*user credentials[^]*217\/USER[^]*Failed to start etcd.service/);
@@ -52,6 +66,13 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
     const given = ["User=etcd", "ExecStartPre=+/bin/chown -R etcd /var/lib/etcd", "LogsDirectory=etcd"];
     await out(`${unit(...given, `ExecStart=/bin/bash -c "${ETCD} 2> /var/log/etcd/log"`)}systemctl start etcd`);
     await soon("systemctl is-active etcd; ps -C etcd -o user=; etcdctl get a", /^active\netcd\na\nhost=x/);
+  });
+
+  it("etcd as a job is frozen with it", async () => {
+    await out(`systemctl stop etcd; ${ETCD} 2> /dev/null &`);
+    await soon("etcdctl get a", "host=x");
+    expect(await out("kill -STOP %+; ps -o stat= -p $(pgrep -x etcd)")).toBe("T");
+    await says("kill -CONT %+; etcdctl get a; kill %+; wait", "host=x");
   });
 
   it("members that all listen on 0.0.0.0 get their own connections", async () => {

@@ -1,46 +1,72 @@
-/** Background jobs of one shell: what `&` started, until it has ended and been told of. */
+/** Jobs of one shell: what `&` has started or Ctrl-Z has stopped, until it has ended and been told of. */
 import type { Process } from "./language/processes.ts";
 
-export interface Job {
-  readonly id: number;
-  readonly pid: number;
-  readonly line: string;
+export class Job {
+  /** undefined until it has ended */
+  status: number | undefined;
   readonly done: Promise<number>;
-  /** undefined while it runs */
-  readonly status: number | undefined;
-  interrupt(signal: "SIGINT" | "SIGTERM"): void;
+  /** the state that was told last */
+  told = "Running";
+
+  constructor(
+    readonly id: number,
+    readonly line: string,
+    readonly process: Process,
+    done: Promise<number>,
+  ) {
+    this.done = done.then((status) => (this.status = status));
+    process.onStop((stopped) => stopped || (this.told = "Running"));
+  }
+
+  get pid(): number {
+    return this.process.pid;
+  }
+  get state(): string {
+    if (this.status !== undefined) return ENDS[this.status] ?? `Exit ${this.status}`;
+    return this.process.stoppedBy === undefined ? "Running" : "Stopped";
+  }
 }
 
-const ENDS: Readonly<Record<number, string>> = { 0: "Done", 130: "Interrupt", 143: "Terminated", 137: "Killed" };
+const ENDS: Readonly<Record<number, string>> = { 0: "Done", 129: "Hangup", 130: "Interrupt", 143: "Terminated", 137: "Killed" };
 /** Exit codes that `wait` can still ask for. */
 const ENDED_MAX = 1000;
 
-/** A job as bash lists it. @param jobs all there are: the newest one is marked by + and the one before it by - */
-export function jobRow(job: Job, jobs: readonly Job[]): string {
-  const mark = job === jobs.at(-1) ? "+" : job === jobs.at(-2) ? "-" : " ";
-  const state = job.status === undefined ? "Running" : (ENDS[job.status] ?? `Exit ${job.status}`);
-  return `[${job.id}]${mark}  ${state.padEnd(23)} ${job.line}${job.status === undefined ? " &" : ""}`;
-}
-
 export class Jobs {
-  private readonly known: RunningJob[] = [];
+  /** what Ctrl-Z stops */
+  foreground: Process | undefined;
+  /** the one that was started or stopped last comes last */
+  private known: Job[] = [];
   private readonly told = new Map<string, Job>();
 
+  /** @param outer those of the shell that this one is a copy of: `kill $(jobs -p)` lists them */
+  constructor(readonly outer?: Jobs) {}
+
+  /** One that is known keeps its number. */
   add(line: string, process: Process, done: Promise<number>): Job {
-    const id = Math.max(0, ...this.known.map((job) => job.id)) + 1;
-    const job = new RunningJob(id, line, process, done);
-    this.known.push(job);
+    const job = this.find(String(process.pid)) ?? new Job(Math.max(0, ...this.known.map(({ id }) => id)) + 1, line, process, done);
+    this.known = [...this.known.filter((one) => one !== job), job];
     return job;
   }
 
+  mark(job: Job): string {
+    return `[${job.id}]${job === this.find("%+") ? "+" : job === this.find("%-") ? "-" : " "}`;
+  }
+
+  /** A job as bash lists it. */
+  tell(job: Job, withPid = false): string {
+    const state = (job.told = job.state);
+    return `${this.mark(job)} ${withPid ? String(job.pid).padStart(5) : ""} ${state.padEnd(23)} ${job.line}${state === "Running" ? " &" : ""}`;
+  }
+
   list(): readonly Job[] {
-    return this.known;
+    return this.known.toSorted((a, b) => a.id - b.id);
   }
 
   /** %1, %+, %%, %-, %name, or a process id */
   find(reference: string): Job | undefined {
-    if (reference === "%%" || reference === "%+" || reference === "%") return this.known.at(-1);
-    if (reference === "%-") return this.known.at(-2) ?? this.known.at(-1);
+    const ranked = this.known.toSorted((a, b) => Number(a.state === "Stopped") - Number(b.state === "Stopped"));
+    if (reference === "%%" || reference === "%+" || reference === "%") return ranked.at(-1);
+    if (reference === "%-") return ranked.at(-2) ?? ranked.at(-1);
     if (!reference.startsWith("%")) return this.known.find((job) => String(job.pid) === reference);
     const name = reference.slice(1);
     return /^\d+$/.test(name)
@@ -54,39 +80,18 @@ export class Jobs {
   }
 
   forget(job: Job): void {
-    const at = this.known.indexOf(job as RunningJob);
+    const at = this.known.indexOf(job);
     if (at < 0) return;
     this.known.splice(at, 1);
     this.told.set(String(job.pid), job);
     if (this.told.size > ENDED_MAX) this.told.delete(this.told.keys().next().value!);
   }
 
-  /** Rows of the jobs that ended since the last call, which forgets them. */
-  takeEnded(): string[] {
-    const ended = this.known.filter((job) => job.status !== undefined);
-    const rows = ended.map((job) => jobRow(job, this.known));
-    for (const job of ended) this.forget(job);
+  /** Rows of the jobs that have ended or stopped since the last call. Those that have ended are forgotten. */
+  takeNews(): string[] {
+    const news = this.list().filter((job) => job.state !== job.told || job.status !== undefined);
+    const rows = news.map((job) => this.tell(job));
+    for (const job of news) if (job.status !== undefined) this.forget(job);
     return rows;
-  }
-}
-
-class RunningJob implements Job {
-  status: number | undefined;
-  readonly done: Promise<number>;
-
-  constructor(
-    readonly id: number,
-    readonly line: string,
-    private readonly process: Process,
-    done: Promise<number>,
-  ) {
-    this.done = done.then((status) => (this.status = status));
-  }
-
-  get pid(): number {
-    return this.process.pid;
-  }
-  interrupt(signal: "SIGINT" | "SIGTERM"): void {
-    this.process.kill(signal);
   }
 }

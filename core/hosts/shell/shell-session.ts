@@ -109,9 +109,9 @@ export class ShellSession {
     return (this.lastStatus = 255);
   }
 
-  /** Lines about jobs that ended since the last prompt. */
+  /** Lines about jobs that ended or stopped since the last prompt. */
   jobNews(): string[] {
-    return this.state?.jobs.takeEnded() ?? [];
+    return this.state?.jobs.takeNews() ?? [];
   }
 
   /** Leaves the innermost host, as Ctrl-D does. */
@@ -123,7 +123,7 @@ export class ShellSession {
   async finish(): Promise<number> {
     const frame = this.frames.at(-1);
     if (frame !== undefined) {
-      await frame.shell.end(frame.shell.state.status);
+      await frame.shell.end(this.lastStatus);
       this.lastStatus = frame.shell.state.status;
     }
     return this.lastStatus;
@@ -182,7 +182,7 @@ function documentationNames(host: ShellHost, world: ShellWorld): Record<string, 
 
 function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, enter: ShellControl["enter"]): Frame {
   const { service, world, interactive, terminal } = options;
-  const processes = new Processes();
+  const processes = new Processes(host);
   const files = fileSystemOf(host, world);
   const control: ShellControl = {
     world,
@@ -251,7 +251,8 @@ function profileFiles({ host: { files }, user }: Frame): string[] {
 async function runOnHost(options: ShellSessionOptions, host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number> {
   const session = new ShellSession({ world: options.world, host, terminal, interactive: false, inner: true });
   try {
-    return await session.run(line, signal);
+    await session.run(line, signal);
+    return await session.finish();
   } finally {
     await session.close();
   }

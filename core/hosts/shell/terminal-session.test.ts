@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { Program } from "../../programs/program.ts";
-import { smallWorld, type SmallWorld } from "./testing/small-world.ts";
+import { runLines, type SmallWorld, smallWorld } from "./testing/small-world.ts";
 import { TerminalSession } from "./terminal-session.ts";
 
 const opened: { world: SmallWorld; session: TerminalSession }[] = [];
@@ -149,5 +149,60 @@ describe("a terminal", () => {
     await expect.poll(plain).toMatch(/echo$/);
     letGo();
     await expect.poll(plain).toMatch(/late\nroot@m1:~# echo$/);
+  });
+});
+
+describe("jobs at a terminal", () => {
+  function sitting(programs: Readonly<Record<string, Program>> = {}) {
+    const { session, plain, world } = open(programs);
+    /** Waits until what the keys bring is there, and the prompt behind it unless a program is to run on. */
+    const type = async (keys: string, shows: string, prompts = true): Promise<void> => {
+      const before = plain().length;
+      session.write(keys);
+      await expect.poll(() => plain().slice(before), { interval: 5 }).toContain(prompts ? shows + PROMPT : shows);
+    };
+    return { type, plain, world };
+  }
+
+  it("Ctrl-Z holds what a program says, bg lets it go on, and fg gives it Ctrl-C", async () => {
+    let say = (_text: string): void => undefined;
+    const { type, plain, world } = sitting({
+      etcdctl: (io) => {
+        (say = (text) => io.stdout.write(text))("begun\n");
+        return new Promise((resolve) => io.signal.addEventListener("abort", () => resolve(0)));
+      },
+    });
+    await type("etcdctl watch a | cat\r", "begun\n", false);
+    await type("\x1a", "^Z\n[1]+  Stopped                 etcdctl watch a | cat\n");
+    say("news\n");
+    await type("echo $?; jobs -r\r", "148\n");
+    expect(plain()).not.toContain("news");
+    expect((await runLines(world, "ps -o stat= -p $(pgrep etcdctl)")).out).toBe("T\n");
+    await type("bg\r", "[1]+ etcdctl watch a | cat &\n", false);
+    await expect.poll(plain).toMatch(/news\n[^]*# $/);
+    await type("fg 1\r", "etcdctl watch a | cat\n", false);
+    await type("\x03", "^C\n");
+    await type("jobs | wc -l\r", "\n0\n");
+  });
+
+  it("a stopped reader leaves the keys to others, stops again in the background, and keeps its files", async () => {
+    const { type } = sitting();
+    await type("tee /tmp/copy 2> /dev/null\r", "\n", false);
+    await type("one\r", "one\none\n", false);
+    await type("\x1a", "Stopped                 tee /tmp/copy 2> /dev/null\n");
+    await type("bg; wait %1; echo $?\r", "149\n[1]+  Stopped                 tee /tmp/copy 2> /dev/null\n");
+    await type("read word; echo got $word\rmine\r", "got mine\n");
+    await type("fg\r", "null\n", false);
+    await type("two\r\x04", "two\ntwo\n");
+    await type("cat /tmp/copy\r", "one\ntwo\n");
+  });
+
+  it("Ctrl-Z leaves a loop, and kill means what the keys mean", async () => {
+    const { type } = sitting();
+    await type("while :; do sh -c 'echo round; sleep 100'; done\r", "\nround\n", false);
+    await type("\x1a", "[1]+  Stopped                 sh -c 'echo round; sleep 100'\n");
+    await type("kill -CONT %1; jobs\r", "[1]+  Running                 sh -c 'echo round; sleep 100' &\n");
+    await type("pkill -STOP -f round\r", "[1]+  Stopped                 sh -c 'echo round; sleep 100'\n");
+    await type("kill $(jobs -p); wait %1; echo $?\r", "143\n");
   });
 });

@@ -141,6 +141,9 @@ export class TerminalSession {
       this.atLineStart = false;
       this.input.clear();
       this.running?.abort("SIGINT");
+    } else if (key.type === "key" && key.name === "suspend") {
+      this.print("^Z");
+      this.session.state?.jobs.foreground?.kill("SIGTSTP");
     } else this.input.press(key);
   }
 

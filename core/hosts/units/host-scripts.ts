@@ -38,7 +38,7 @@ export class HostScripts {
   }
 
   processes(): readonly ProcessRow[] {
-    return [...this.rows.values()];
+    return [...this.rows.values()].map((row) => (row.service instanceof ScriptService && row.service.stopped ? { ...row, state: "Ts" } : row));
   }
 
   /** undefined: no such process */

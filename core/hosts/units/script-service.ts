@@ -71,8 +71,16 @@ export class ScriptService implements RunningService {
     this.signal(graceMs === 0 ? "SIGKILL" : "SIGTERM");
   }
 
-  /** Signals that do not end a process have no effect on a script here. */
+  get stopped(): boolean {
+    return this.session.state?.process.stoppedBy !== undefined;
+  }
+
+  /** Signals that neither end nor stop a process have no effect on a script here. */
   signal(signal: NodeJS.Signals): boolean {
+    if (["SIGSTOP", "SIGTSTP", "SIGCONT"].includes(signal)) {
+      this.session.state?.process.kill(signal);
+      return true;
+    }
     if (!ENDING.includes(signal)) return false;
     this.killedBy ??= signal;
     this.abort.abort(signal === "SIGINT" ? "SIGINT" : "SIGTERM");
@@ -86,7 +94,8 @@ export class ScriptService implements RunningService {
       const wrong = typeof command === "string" ? undefined : await this.missing(command[0] ?? "");
       if (wrong !== undefined) return { code: 203, signal: null, failure: wrong };
       if (this.start.notifies !== true) this.sayReady();
-      const code = await this.session.run(typeof command === "string" ? command : command.map(quote).join(" "), this.abort.signal);
+      await this.session.run(typeof command === "string" ? command : command.map(quote).join(" "), this.abort.signal);
+      const code = await this.session.finish();
       return this.killedBy === undefined ? { code, signal: null, failure: "" } : { code: null, signal: this.killedBy, failure: "" };
     } finally {
       await this.session.close();

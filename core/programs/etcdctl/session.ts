@@ -34,7 +34,7 @@ export class Session {
 
   private async keep(): Promise<void> {
     const renewals = keepLease(this.client.channel, this.lease, firstAnswerMs(this.connection.flags), this.stop.signal);
-    while ((await renewals.next()).done !== true);
+    while ((await renewals.next()).done !== true) await this.connection.io.job?.continued();
   }
 
   /** Keeps the lease no longer; what it holds goes when its time is over. */

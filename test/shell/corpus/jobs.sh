@@ -96,3 +96,9 @@ sleep x; echo "$?"
 ### the subshell's own number
 [ "$BASHPID" = "$$" ] && echo same
 (exec [ "$BASHPID" = "$$" ]) || (echo "$((BASHPID != $$)) $BASH_SUBSHELL")
+### a stopped job does nothing until it goes on
+(until [ -e go ]; do sleep 0.01; done; echo late) &
+kill -STOP $!; touch go; sleep 0.1; echo first; kill -CONT $!; wait $!; echo $?
+### all jobs are ended by their list
+sleep 5 & sleep 5 &
+sleep 0.1; jobs -p | wc -l; jobs -p | xargs kill; wait; echo ended

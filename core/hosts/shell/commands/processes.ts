@@ -1,14 +1,21 @@
-/** pgrep, kill, pkill: over the processes that the lab runs on this host, and the shell's own jobs. */
+/** pgrep, pidof, pkill and killall: over a host's services, and what its shells run. */
 import type { ProcessRow } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { signalName } from "./systemctl.ts";
+import { Refusal, type Tool, tool } from "./tool.ts";
+import { signalOf } from "../language/signals.ts";
 
 export function allProcesses(shell: ShellControl): ProcessRow[] {
   const { host, processes } = shell;
   return [
     { pid: 1, user: "root", state: "Ss", startedAt: host.processes()[0]?.startedAt ?? Date.now(), command: "/sbin/init" },
     ...host.processes(),
-    ...processes.list().map(({ process, line, startedAt }) => ({ pid: process.pid, user: process.user.name, state: "S", startedAt, command: line })),
+    ...processes.list().map(({ process, line, startedAt }) => ({
+      pid: process.pid,
+      user: process.user.name,
+      state: process.stoppedBy === undefined ? "S" : "T",
+      startedAt,
+      command: line,
+    })),
   ];
 }
 
@@ -16,98 +23,70 @@ export function programName(row: ProcessRow): string {
   return row.command.split(" ")[0]!.split("/").at(-1)!;
 }
 
-function matching(rows: readonly ProcessRow[], pattern: string, full: boolean): readonly ProcessRow[] {
-  return rows.filter((row) => (full ? row.command : programName(row)).includes(pattern));
+/** Lines that only lead to a process which is listed itself, or to the search: bash would have put that in their place. */
+const LEADING = /^(\S*sh (-c )?|sudo |nohup )*(\S*\/)?(etcd|kube-apiserver)( |$)|\b(pgrep|pkill|pidof|killall)\b/;
+
+function candidates(shell: ShellControl): ProcessRow[] {
+  const services = shell.host.processes();
+  return allProcesses(shell).filter((row) => row.pid !== 1 && (services.some(({ pid }) => pid === row.pid) || !LEADING.test(row.command)));
 }
 
-const pgrep: ShellCommand = (io, shell) => {
-  const flags = io.argv.filter((word) => word.startsWith("-"));
-  const pattern = io.argv.find((word) => !word.startsWith("-"));
-  if (pattern === undefined) {
-    io.stderr.write("pgrep: no matching criteria specified\n");
-    return Promise.resolve(2);
-  }
-  const rows = matching(
-    shell.host.processes(),
-    pattern,
-    flags.some((flag) => flag.includes("f")),
-  );
-  for (const row of rows) io.stdout.write(flags.some((flag) => /[la]/.test(flag)) ? `${row.pid} ${row.command}\n` : `${row.pid}\n`);
-  return Promise.resolve(rows.length > 0 ? 0 : 1);
-};
+const CRITERIA = "f,full x,exact i,ignore-case n,newest o,oldest u,U,euid,uid: c,count";
 
-/** The signal among the arguments (-9, -KILL, -s KILL), and what is left. */
-function takeSignal(argv: readonly string[]): { signal: NodeJS.Signals; rest: string[] } {
-  const rest = [...argv];
-  let signal: NodeJS.Signals = "SIGTERM";
-  const first = rest[0] ?? "";
-  if (first === "-s" || first === "--signal") {
-    signal = signalName(rest[1] ?? "TERM");
-    rest.splice(0, 2);
-  } else if (/^-(\d+|[A-Z]{3,}[0-9]?)$/.test(first)) {
-    signal = signalName(first.slice(1));
-    rest.shift();
-  }
-  if (rest[0] === "--") rest.shift();
-  return { signal, rest };
+function matching(call: Tool): ProcessRow[] {
+  const [[text], user] = [call.words, call.value("u")];
+  if (text === undefined && user === undefined) throw new Refusal("no matching criteria specified");
+  const pattern = new RegExp(call.has("x") ? `^(?:${text})$` : (text ?? ""), call.has("i") ? "i" : "");
+  const rows = candidates(call.shell)
+    .filter((row) => pattern.test(call.has("f") ? row.command : programName(row)) && (user === undefined || row.user === call.accounts.user(user)?.name))
+    .sort((a, b) => a.startedAt - b.startedAt);
+  if (call.has("c")) call.write(`${rows.length}\n`);
+  return call.has("n") ? rows.slice(-1) : call.has("o") ? rows.slice(0, 1) : rows;
 }
 
-const kill: ShellCommand = (io, shell) => {
-  if (io.argv[0] === "-l") {
-    io.stdout.write("HUP INT QUIT KILL USR1 TERM CONT STOP\n");
-    return Promise.resolve(0);
-  }
-  const { signal, rest } = takeSignal(io.argv);
-  if (rest.length === 0) {
-    io.stderr.write("kill: usage: kill [-s sigspec | -signum | -sigspec] pid | jobspec ...\n");
-    return Promise.resolve(2);
-  }
-  let code = 0;
-  for (const target of rest) {
-    const job = shell.processes.find(Number(target));
-    if (job !== undefined) {
-      if ((signal as string) !== "SIG0") job.kill(signal);
-    } else if (!/^\d+$/.test(target)) {
-      io.stderr.write(`bash: kill: ${target}: ${target.startsWith("%") ? "no such job" : "arguments must be process or job IDs"}\n`);
-      code = 1;
-    } else if (!((signal as string) === "SIG0" ? allProcesses(shell).some(({ pid }) => pid === Number(target)) : shell.host.signal(Number(target), signal))) {
-      io.stderr.write(`bash: kill: (${target}) - No such process\n`);
-      code = 1;
-    }
-  }
-  return Promise.resolve(code);
-};
+const named = (call: Tool, name: string): ProcessRow[] => candidates(call.shell).filter((row) => programName(row) === name.split("/").at(-1));
 
-const pkill: ShellCommand = (io, shell) => {
-  const { signal, rest } = takeSignal(io.argv);
-  const pattern = rest.find((word) => !word.startsWith("-"));
-  if (pattern === undefined) {
-    io.stderr.write("pkill: no matching criteria specified\n");
-    return Promise.resolve(2);
-  }
-  const rows = matching(shell.host.processes(), pattern, rest.includes("-f"));
-  for (const row of rows) shell.host.signal(row.pid, signal);
-  return Promise.resolve(rows.length > 0 ? 0 : 1);
-};
+function pgrep(call: Tool): number {
+  const rows = matching(call);
+  const lines = rows.map((row) => `${row.pid}${call.has("a") ? ` ${row.command}` : call.has("l") ? ` ${programName(row)}` : ""}`);
+  if (rows.length > 0 && !call.has("c")) call.io.stdout.write(`${lines.join(call.value("d") ?? "\n")}\n`);
+  return rows.length > 0 ? 0 : 1;
+}
 
-const killall: ShellCommand = (io, shell) => {
-  const { signal, rest } = takeSignal(io.argv);
-  let code = 0;
-  for (const name of rest) {
-    const rows = shell.host.processes().filter((row) => programName(row) === name);
-    if (rows.length === 0) {
-      io.stderr.write(`${name}: no process found\n`);
-      code = 1;
-    }
-    for (const row of rows) shell.host.signal(row.pid, signal);
+function pidof(call: Tool): number {
+  const pids = call.words.flatMap((name) => named(call, name)).map(({ pid }) => pid);
+  if (pids.length > 0) call.write(`${pids.slice(0, call.has("s") ? 1 : undefined).join(" ")}\n`);
+  return pids.length > 0 ? 0 : 1;
+}
+
+function byNames(call: Tool): ProcessRow[] {
+  for (const name of call.words.filter((one) => named(call, one).length === 0)) {
+    if (!call.has("q")) call.io.stderr.write(`${name}: no process found\n`);
+    call.code = 1;
   }
-  return Promise.resolve(code);
-};
+  return call.words.flatMap((name) => named(call, name));
+}
+
+function killer(name: string, spec: string, find: (call: Tool) => ProcessRow[]): ShellCommand {
+  const run = (call: Tool): number => {
+    const signal = signalOf(call.value("s") ?? "TERM");
+    if (signal === undefined) throw new Refusal(`Unknown signal "${call.value("s")!}".`);
+    const rows = find(call);
+    for (const row of rows) {
+      const problem = call.shell.processes.signal(row.pid, `SIG${signal}`);
+      if (problem !== undefined) call.fail(`killing pid ${row.pid} failed: ${problem}`);
+      else if (call.has("e")) call.write(`${programName(row)} killed (pid ${row.pid})\n`);
+    }
+    return rows.length > 0 && call.code === 0 ? 0 : 1;
+  };
+  // -9 and -KILL
+  return (io, shell) =>
+    tool(name, `s,signal: ${spec}`, run, 2)({ ...io, argv: io.argv.map((word) => word.replace(/^-(\d+|[A-Z]{3,}\d?)$/, "--signal=$1")) }, shell);
+}
 
 export const commands: Commands = {
-  pgrep,
-  pidof: (io, shell) => pgrep({ ...io, argv: io.argv.slice(0, 1) }, shell),
-  kill,
-  pkill,
-  killall,
+  pgrep: tool("pgrep", `${CRITERIA} l,list-name a,list-full d,delimiter:`, pgrep, 2),
+  pidof: tool("pidof", "s x", pidof),
+  pkill: killer("pkill", `${CRITERIA} e,echo`, matching),
+  killall: killer("killall", "q,quiet", byNames),
 };

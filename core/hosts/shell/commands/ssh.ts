@@ -1,5 +1,4 @@
 /** ssh between the hosts of a lab: `ssh m2` until `exit`, or `ssh m2 command`. There is nobody to ask for a password. */
-import { quote } from "../language/quote.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { readOptions } from "./options.ts";
 import { noRoute } from "./remote-place.ts";
@@ -29,10 +28,7 @@ const ssh: ShellCommand = (io, shell) => {
   }
   const command = words[0] === "--" ? words.slice(1) : words;
   if (command.length > 0) return shell.runOn(host, command.join(" "), terminalOf(io), io.signal);
-  if (!io.stdinIsTerminal && shell.interactive) {
-    io.stderr.write(`ssh: no terminal to open a shell with; give a command: ssh ${quote(name)} COMMAND\n`);
-    return Promise.resolve(255);
-  }
+  if (io.descriptor?.(0)?.ofLogin !== true) return shell.runOn(host, "bash", terminalOf(io), io.signal);
   shell.enter(host);
   return Promise.resolve(0);
 };

@@ -7,6 +7,7 @@ import { editUnit, revertUnit } from "./systemctl-edit.ts";
 import { fileState, listFiles, listTimers, listUnits, show } from "./systemctl-lists.ts";
 import { journalText, staleWarning, statusBlock } from "./unit-status.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
+import { signalOf } from "../language/signals.ts";
 
 const OPTIONS = {
   valued: {
@@ -219,18 +220,7 @@ template units). This means they are not meant to be enabled or disabled using s
 
 /** SIGKILL for 9, KILL and SIGKILL alike. */
 export function signalName(given: string): NodeJS.Signals {
-  const numbers: Record<string, NodeJS.Signals> = {
-    "1": "SIGHUP",
-    "2": "SIGINT",
-    "3": "SIGQUIT",
-    "9": "SIGKILL",
-    "10": "SIGUSR1",
-    "15": "SIGTERM",
-    "18": "SIGCONT",
-    "19": "SIGSTOP",
-  };
-  const upper = given.toUpperCase();
-  return numbers[given] ?? ((upper.startsWith("SIG") ? upper : `SIG${upper}`) as NodeJS.Signals);
+  return `SIG${signalOf(given) ?? given}` as NodeJS.Signals;
 }
 
 async function eachUnit(io: ProgramIo, verb: string, names: readonly string[], run: (name: string) => unknown): Promise<number> {

@@ -1,14 +1,24 @@
 /** What runs on a host's shells: every job, subshell and program has a number by which it is ended and waited for. */
-import { currentUser } from "../../../ground/platform/rights/user.ts";
+import { asUser, currentUser, ROOT } from "../../../ground/platform/rights/user.ts";
+import type { ShellHost } from "../world.ts";
+import type { OpenFile } from "./streams.ts";
 
-/** They end no process. Standing still is not in what a lab's shell can do. */
-const HARMLESS: ReadonlySet<string> = new Set(["SIGCONT", "SIGSTOP", "SIGTSTP", "SIGCHLD", "SIGWINCH", "SIGURG"]);
+/** They do nothing to a process. */
+const HARMLESS: ReadonlySet<string> = new Set(["SIG0", "SIGCHLD", "SIGWINCH", "SIGURG"]);
+const STOPPING: ReadonlySet<string> = new Set(["SIGSTOP", "SIGTSTP", "SIGTTIN", "SIGTTOU"]);
 /** They say something to one process, which mostly has a trap for them. */
 const OWN: ReadonlySet<string> = new Set(["SIGUSR1", "SIGUSR2", "SIGALRM"]);
 
 const REST_MS = 300;
 
+/** A function cannot be frozen: a stopped one is held where it next reads, writes, starts a command or ends. */
 export class Process {
+  /** the signal's name; undefined while it runs */
+  stoppedBy: string | undefined;
+  /** a job that does not have the terminal */
+  inBackground = false;
+  private leader: Process | undefined;
+  private readonly listeners = new Set<(stopped: boolean) => void>();
   readonly user = currentUser();
   private controller = new AbortController();
   private readonly children = new Set<Process>();
@@ -26,13 +36,76 @@ export class Process {
 
   kill(signal: string): void {
     if (HARMLESS.has(signal)) return;
+    if (STOPPING.has(signal) || signal === "SIGCONT") return this.stop(signal === "SIGCONT" ? undefined : signal);
     this.controller.abort(signal);
     if (OWN.has(signal)) return;
+    this.stop(undefined);
     // what it runs in the foreground ends with it, as at a terminal; who reads from a pipe may still say what came through it
     for (const child of this.children) {
       if (child.reads && signal === "SIGINT") setTimeout(() => child.kill(signal), REST_MS).unref();
       else child.kill(signal);
     }
+  }
+
+  private stop(signal: string | undefined): void {
+    const changes = (signal === undefined) !== (this.stoppedBy === undefined);
+    if (changes) this.stoppedBy = signal;
+    for (const child of this.children) child.stop(signal);
+    if (changes) for (const listener of this.listeners) listener(signal !== undefined);
+  }
+
+  /** Tells when it is stopped and when it goes on. @returns the way to end that */
+  onStop(listener: (stopped: boolean) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  /** @returns undefined while it runs */
+  continued(): Promise<void> | undefined {
+    if (this.stoppedBy === undefined) return undefined;
+    return new Promise((resolve) => {
+      const end = this.onStop(() => resolve(end()));
+    });
+  }
+
+  /** @returns undefined where it is stopped first */
+  unlessStopped<T>(promise: Promise<T>): Promise<T | undefined> {
+    if (this.stoppedBy !== undefined) return Promise.resolve(undefined);
+    return new Promise((resolve, reject) => {
+      const end = this.onStop(() => resolve(void end()));
+      void promise.then(resolve, reject).finally(end);
+    });
+  }
+
+  /** Only who runs in the foreground waits for keys: a job that asks for them is stopped. Rejects when `signal` aborts first. */
+  async read(file: OpenFile, signal = this.signal): Promise<Buffer | undefined> {
+    if (file.input?.isTerminal !== true) {
+      const chunk = await file.read(signal);
+      await this.continued();
+      return chunk;
+    }
+    for (;;) {
+      signal.throwIfAborted();
+      this.job?.kill("SIGTTIN");
+      if (this.stoppedBy !== undefined) {
+        await this.continued();
+        continue;
+      }
+      const stopped = new AbortController();
+      const end = this.onStop(() => stopped.abort());
+      try {
+        return await file.read(AbortSignal.any([signal, stopped.signal]));
+      } catch (error) {
+        if (!stopped.signal.aborted) throw error;
+      } finally {
+        end();
+      }
+    }
+  }
+
+  /** The job in the background that it is part of. */
+  private get job(): Process | undefined {
+    return this.inBackground ? this : this.leader?.job;
   }
 
   /** A trap has taken the signal: it goes on. */
@@ -51,6 +124,8 @@ export class Process {
   /** While `child` runs, signals reach it by this one. @returns the way to end that */
   lead(child: Process): () => void {
     this.children.add(child);
+    child.leader = this;
+    if (this.stoppedBy !== undefined) child.stop(this.stoppedBy);
     if (this.signal.aborted) child.kill(String(this.signal.reason));
     return () => this.children.delete(child);
   }
@@ -60,42 +135,64 @@ export interface ProcessRow {
   readonly process: Process;
   readonly line: string;
   readonly startedAt: number;
-  readonly done: Promise<unknown>;
 }
 
-/** All that one user's shell on a host has started in the background, by whichever of its scripts. */
+/** One for all shells of a host. */
+const tables = new WeakMap<ShellHost, { nextPid: number; readonly rows: Map<number, ProcessRow> }>();
+
+/** A host's processes as one login has them: it sees all, and what it has started itself ends with it. */
 export class Processes {
-  private nextPid = 2001;
-  private readonly running = new Map<number, ProcessRow>();
+  private readonly table;
+  private readonly own = new Map<Process, Promise<unknown>>();
+
+  constructor(private readonly host: ShellHost) {
+    this.table = tables.get(host) ?? { nextPid: 2001, rows: new Map<number, ProcessRow>() };
+    tables.set(host, this.table);
+  }
 
   make(): Process {
-    return new Process(this.nextPid++);
+    return new Process(this.table.nextPid++);
   }
 
-  /** Until `done`, it is found here. */
+  /** Until `done`, it is listed. */
+  show(process: Process, line: string, done: Promise<unknown>): void {
+    const { rows } = this.table;
+    if (rows.has(process.pid)) return;
+    rows.set(process.pid, { process, line, startedAt: Date.now() });
+    const gone = (): void => void [rows.delete(process.pid), this.own.delete(process)];
+    done.then(gone, gone);
+  }
+
+  /** The same for what may outlast its line. */
   add(process: Process, line: string, done: Promise<unknown>): void {
-    this.running.set(process.pid, { process, line, startedAt: Date.now(), done });
-    void done.finally(() => this.running.delete(process.pid));
+    this.show(process, line, done);
+    this.own.set(process, done);
   }
 
-  find(pid: number): Process | undefined {
-    return this.running.get(pid)?.process;
-  }
   list(): readonly ProcessRow[] {
-    return [...this.running.values()];
+    return [...this.table.rows.values()];
+  }
+
+  /** kill(2), for a shell's process or one of the host's services. @returns what is wrong */
+  signal(pid: number, signal: string): string | undefined {
+    const process = this.table.rows.get(pid)?.process;
+    const owner = pid === 1 ? "root" : (process?.user.name ?? this.host.processes().find((row) => row.pid === pid)?.user);
+    if (owner !== undefined && currentUser().uid !== 0 && currentUser().name !== owner) return "Operation not permitted";
+    process?.kill(signal);
+    const found = process !== undefined || signal === "SIG0" ? owner !== undefined : asUser(ROOT, () => this.host.signal(pid, signal as NodeJS.Signals));
+    return found ? undefined : owner === undefined ? "No such process" : "Operation not supported";
   }
 
   /** Until all has ended by itself, at most so long. */
   async settled(limitMs: number): Promise<void> {
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise((resolve) => (timer = setTimeout(resolve, limitMs)));
-    await Promise.race([Promise.all(this.list().map(({ done }) => done)), late]);
+    await Promise.race([Promise.all(this.own.values()), late]);
     clearTimeout(timer);
   }
 
   async endAll(): Promise<void> {
-    const rows = this.list();
-    for (const { process } of rows) process.kill("SIGTERM");
-    await Promise.all(rows.map(({ done }) => done));
+    for (const process of this.own.keys()) process.kill("SIGTERM");
+    await Promise.all(this.own.values());
   }
 }

@@ -1,5 +1,4 @@
 /** Starting a program from a shell: its words, its files and its environment, as one of the lab's own functions takes them. */
-import { constants } from "node:os";
 import type { ChildStreams, Program, ProgramInput, ProgramIo, ProgramOutput } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
 import type { Descriptors } from "./descriptors.ts";
@@ -7,6 +6,7 @@ import type { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
 import { OpenFile } from "./streams.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
+import { exitCodeOf } from "./signals.ts";
 
 export interface Start {
   /** with the program's name as it was typed */
@@ -25,7 +25,7 @@ export interface Start {
 export const SHELLS: ReadonlySet<string> = new Set(["bash", "sh", "dash", "ash", "rbash"]);
 
 /** What a shell does by itself is a program, too, where another one starts it: `xargs echo`. */
-export const BUILT_IN: ReadonlySet<string> = new Set(["echo", "printf", "test", "[", "true", "false", "pwd"]);
+export const BUILT_IN: ReadonlySet<string> = new Set(["echo", "printf", "test", "[", "true", "false", "pwd", "kill"]);
 
 /** How those that start others say that there is no such program. */
 const MISSING: Readonly<Record<string, (name: string, problem: string) => string>> = {
@@ -80,6 +80,7 @@ export class Programs {
       descriptor: (number) => descriptors.get(number),
       addressBook: this.host.addressBook,
       signal: process.signal,
+      job: process,
       umask: start.umask,
       spawn: (childArgv, childEnv, streams) => this.spawn(start, childArgv, childEnv, streams),
     };
@@ -88,8 +89,10 @@ export class Programs {
     if (deserted?.aborted === true) onDeserted();
     deserted?.addEventListener("abort", onDeserted, { once: true });
     try {
+      if (process.stoppedBy !== undefined) await process.continued();
       const code = await program(io);
-      return process.signal.aborted ? 128 + (constants.signals[process.signal.reason as NodeJS.Signals] ?? 15) : code;
+      await process.continued();
+      return process.signal.aborted ? exitCodeOf(process.signal.reason) : code;
     } catch (error) {
       if (process.signal.aborted) return 1;
       const { path, message = String(error) } = error as Partial<NodeJS.ErrnoException>;
@@ -150,7 +153,7 @@ function inputOf(file: OpenFile | undefined, process: Process): ProgramInput {
     while (file !== undefined && !process.signal.aborted) {
       let chunk: Buffer | undefined;
       try {
-        chunk = await file.read(process.signal);
+        chunk = await process.read(file);
       } catch (error) {
         if (process.signal.aborted) return;
         throw error;
@@ -164,6 +167,11 @@ function inputOf(file: OpenFile | undefined, process: Process): ProgramInput {
 
 function outputOf(file: OpenFile | undefined, process: Process): ProgramOutput {
   const output = file?.output;
+  const write = (bytes: Buffer): void => {
+    if (output?.write(bytes) === false) process.kill("SIGPIPE");
+  };
+  const held: Buffer[] = [];
+  process.onStop(() => held.splice(0).forEach(write));
   return {
     isTerminal: output?.isTerminal === true,
     get columns() {
@@ -171,9 +179,11 @@ function outputOf(file: OpenFile | undefined, process: Process): ProgramOutput {
     },
     write: (data) => {
       // a copy: programs use their buffers again
-      if (output?.write(Buffer.from(data as Buffer)) === false) process.kill("SIGPIPE");
+      const bytes = Buffer.from(data as Buffer);
+      if (process.stoppedBy === undefined) write(bytes);
+      else held.push(bytes);
     },
-    drained: () => output?.drained?.() ?? Promise.resolve(),
+    drained: () => process.continued() ?? output?.drained?.() ?? Promise.resolve(),
   };
 }
 

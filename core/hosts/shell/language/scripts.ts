@@ -7,6 +7,7 @@ import { fileError } from "../../../programs/text/file-errors.ts";
 import { Shell } from "./shell.ts";
 import { readSource } from "./syntax.ts";
 import { readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";
+import type { Process } from "./processes.ts";
 
 const VERSION = `GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)
 Copyright (C) 2022 Free Software Foundation, Inc.
@@ -139,7 +140,7 @@ async function fromInput(evaluator: Evaluator): Promise<void> {
   let line = 1;
   prompt("bash-5.2# ");
   for (;;) {
-    const next = await lineOf(input, shell.process.signal);
+    const next = await lineOf(input, shell.process);
     if (next === undefined) break;
     pending += next;
     if (readSource(pending.replace(/\n$/, "")).kind === "open") {
@@ -154,10 +155,10 @@ async function fromInput(evaluator: Evaluator): Promise<void> {
   if (pending.trim() !== "") await evaluator.runText({ text: pending, line });
 }
 
-async function lineOf(input: ReturnType<Shell["descriptors"]["get"]>, signal: AbortSignal): Promise<string | undefined> {
+async function lineOf(input: ReturnType<Shell["descriptors"]["get"]>, process: Process): Promise<string | undefined> {
   const parts: Buffer[] = [];
   for (;;) {
-    const chunk = await input?.read(signal).catch(() => undefined);
+    const chunk = input && (await process.read(input).catch(() => undefined));
     if (chunk === undefined) return parts.length === 0 ? undefined : Buffer.concat(parts).toString("utf8");
     const end = chunk.indexOf(10) + 1;
     if (end > 0) {

@@ -37,6 +37,7 @@ export class OpenFile implements OpenDescriptor {
     readonly input: Input | undefined,
     readonly output: Output | undefined,
     readonly file: number | undefined = undefined,
+    readonly ofLogin = false,
   ) {}
 
   hold(): this {
@@ -101,7 +102,7 @@ export function endlessInput(make: (bytes: number) => Buffer): OpenFile {
 }
 
 export function terminalInput(input: ShellInput): OpenFile {
-  return new OpenFile({ isTerminal: input.isTerminal, read: (signal) => input.read(signal), setEcho: (on) => input.setEcho?.(on) }, undefined);
+  return new OpenFile({ isTerminal: input.isTerminal, read: (signal) => input.read(signal), setEcho: (on) => input.setEcho?.(on) }, undefined, undefined, true);
 }
 
 /** Keeps what is written, for `$(...)`. */

@@ -50,7 +50,14 @@ export class LabRemarks implements Reader {
     const { host } = this.shell;
     const [ca, cert, key] = ["CACERT", "CERT", "KEY"].map((name) => this.state.exported(`ETCDCTL_${name}`));
     const certificates = host.memberFiles ?? (ca === undefined || cert === undefined || key === undefined ? undefined : { ca, cert, key });
-    const read = readPasted(source, { host: host.name, address: host.address, dataDirectory: host.dataDirectory(), certificates });
+    const read = readPasted(source, {
+      host: host.name,
+      address: host.address,
+      get dataDirectory() {
+        return host.dataDirectory();
+      },
+      certificates,
+    });
     for (const remark of read.remarks) this.shell.remark(remark);
     return read.source;
   }
@@ -76,8 +83,13 @@ export class LabRemarks implements Reader {
       hosts: world.hostNames(),
       addressOf: (name) => world.host(name)?.address,
       memberIdOf: (name) => world.host(name)?.memberId || undefined,
-      units: host.services.list().map((unit) => unit.name.replace(/\.service$/, "")),
-      dataDirectory: host.dataDirectory(),
+      // both are read from files, and few lines need them
+      get units() {
+        return host.services.list().map((unit) => unit.name.replace(/\.service$/, ""));
+      },
+      get dataDirectory() {
+        return host.dataDirectory();
+      },
       v2Keys: world.memory.v2Keys,
       stagedRestore: world.memory.stagedRestore,
       staticPods: host.containers !== undefined,

@@ -85,8 +85,10 @@ async function keepOnce(connection: Connection, ID: bigint, flags: FlagSet, io: 
 }
 
 async function keep(connection: Connection, ID: bigint, flags: FlagSet, io: ProgramIo): Promise<number> {
-  for await (const response of keepLease(connection.client.channel, ID, firstAnswerMs(flags), io.signal))
+  for await (const response of keepLease(connection.client.channel, ID, firstAnswerMs(flags), io.signal)) {
     printAnswer({ kind: "keep-alive", response }, flags, io);
+    await io.job?.continued();
+  }
   if (io.signal.aborted) throw new ExitError(Exit.BadConnection, "context canceled");
   if (flags.string("write-out") === "simple") io.stdout.write(`lease ${BigInt.asUintN(64, ID).toString(16).padStart(16, "0")} expired or revoked.\n`);
   return Exit.Success;

@@ -5,6 +5,7 @@ import { sumOf } from "../parameters.ts";
 import { quote } from "../quote.ts";
 import type { OpenFile } from "../streams.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
+import type { Process } from "../processes.ts";
 
 const NEWLINE = 10;
 
@@ -15,10 +16,10 @@ interface Piece {
 }
 
 /** Bytes up to `end`, or so many of them; what comes behind stays for who reads next. */
-async function upTo(file: OpenFile, end: number, count: number, signal: AbortSignal): Promise<Piece> {
+async function upTo(process: Process, file: OpenFile, end: number, count: number, signal: AbortSignal): Promise<Piece> {
   const parts: Buffer[] = [];
   for (let size = 0; ;) {
-    const chunk = await file.read(signal).catch((error: unknown) => {
+    const chunk = await process.read(file, signal).catch((error: unknown) => {
       // its time was up, or somebody wants it to end
       if (signal.aborted) return undefined;
       throw error;
@@ -102,7 +103,7 @@ async function read({ argv, shell, fail }: BuiltinCall): Promise<number> {
   if (flags["p"] !== undefined && file.input.isTerminal) shell.say(2, flags["p"]);
   const count = Number(flags["N"] ?? flags["n"] ?? Infinity);
   const end = flags["N"] !== undefined ? -1 : flags["d"] === undefined ? NEWLINE : flags["d"] === "" ? 0 : Buffer.from(flags["d"])[0]!;
-  const found = await timedLine(file, end, count, flags, shell.process.signal).catch((error: unknown) => fileError(error));
+  const found = await timedLine(file, end, count, flags, shell.process).catch((error: unknown) => fileError(error));
   if (typeof found === "string") return fail(`read error: ${number}: ${found}`);
   const { line, status } = found;
   const separators = shell.variables.text("IFS") ?? " \t\n";
@@ -130,8 +131,9 @@ async function timedLine(
   end: number,
   count: number,
   flags: Readonly<Record<string, string>>,
-  signal: AbortSignal,
+  process: Process,
 ): Promise<{ readonly line: string; readonly status: number }> {
+  const { signal } = process;
   const over = new AbortController();
   const stopped = AbortSignal.any([signal, over.signal]);
   const timer = flags["t"] === undefined ? undefined : pause(Number(flags["t"]) * 1000, signal).then(() => over.abort());
@@ -139,7 +141,7 @@ async function timedLine(
   try {
     let line = "";
     for (;;) {
-      const piece = await upTo(file, end, count - line.length, timer === undefined ? signal : stopped);
+      const piece = await upTo(process, file, end, count - line.length, timer === undefined ? signal : stopped);
       const text = piece.bytes.toString("utf8").replaceAll(MARK, "");
       if (flags["r"] !== undefined) return { line: line + text, status: piece.end === undefined ? (over.signal.aborted ? 142 : 1) : 0 };
       const continues = piece.end === "found" && end === NEWLINE && (/\\+$/.exec(text)?.[0].length ?? 0) % 2 === 1;
@@ -167,7 +169,7 @@ async function mapfile({ argv, shell, run, fail }: BuiltinCall): Promise<number>
   const lines: string[] = [];
   for (let skipped = Number(flags["s"] ?? 0); lines.length < most;) {
     // what cannot be read has no lines
-    const piece = await upTo(file, end, Infinity, shell.process.signal).catch((): Piece => ({ bytes: Buffer.alloc(0), end: undefined }));
+    const piece = await upTo(shell.process, file, end, Infinity, shell.process.signal).catch((): Piece => ({ bytes: Buffer.alloc(0), end: undefined }));
     if (piece.end === undefined && piece.bytes.length === 0) break;
     const line = piece.bytes.toString("utf8") + (flags["t"] === undefined && piece.end !== undefined ? String.fromCharCode(end) : "");
     if (skipped > 0) skipped--;

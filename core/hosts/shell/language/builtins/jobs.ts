@@ -1,39 +1,47 @@
 /** jobs, fg, bg, wait, disown and kill: over what `&` started. */
-import { constants } from "node:os";
-import { type Job, jobRow } from "../../jobs.ts";
+import type { Job } from "../../jobs.ts";
 
 import type { BuiltinCall, Builtins } from "./builtin.ts";
+import { exitCodeOf, signalOf, SIGNALS } from "../signals.ts";
+import { inForeground } from "../foreground.ts";
 
 function jobs({ argv, shell, out, fail }: BuiltinCall): number {
-  const all = [...shell.jobs.list()];
-  const flags = argv
-    .slice(1)
-    .filter((word) => word.startsWith("-"))
-    .join("");
+  let table = shell.jobs;
+  while (table.list().length === 0 && table.outer !== undefined) table = table.outer;
+  const has = (letter: string): boolean => argv.some((word) => word.startsWith("-") && word.includes(letter));
   const words = argv.slice(1).filter((word) => !word.startsWith("-"));
-  const missing = words.find((word) => shell.jobs.find(word) === undefined);
+  const missing = words.find((word) => table.find(word) === undefined);
   if (missing !== undefined) return fail(`${missing}: no such job`);
-  for (const job of words.length > 0 ? words.map((word) => shell.jobs.find(word)!) : all) {
-    if (flags.includes("r") && job.status !== undefined) continue;
-    out(flags.includes("p") ? `${job.pid}\n` : `${flags.includes("l") ? jobRow(job, all).replace(/^(\S+ ?)\s+/, `$1 ${job.pid} `) : jobRow(job, all)}\n`);
-    if (job.status !== undefined) shell.jobs.forget(job);
+  for (const job of words.length > 0 ? words.map((word) => table.find(word)!) : table.list()) {
+    if ((has("r") && job.state !== "Running") || (has("s") && job.state !== "Stopped") || (table !== shell.jobs && job.status !== undefined)) continue;
+    out(`${has("p") ? job.pid : table.tell(job, has("l"))}\n`);
+    if (job.status !== undefined) table.forget(job);
   }
   return 0;
 }
 
-async function fg({ argv, shell, run, out, fail }: BuiltinCall): Promise<number> {
-  const job = shell.jobs.find(argv[1] ?? "%+");
-  if (job === undefined) return fail(`${argv[1] ?? "current"}: no such job`);
-  out(`${job.line}\n`);
-  const status = (await run.untilSignal(job.done)) ?? (job.interrupt("SIGINT"), await job.done);
-  shell.jobs.forget(job);
+/** fg and bg, which take a job's number without its `%` too. */
+async function resume({ argv: [name, word], shell, run, out, fail }: BuiltinCall): Promise<number> {
+  const job = shell.jobs.find(word ?? "%+") ?? shell.jobs.find(`%${word}`);
+  if (job === undefined) return fail(`${word ?? "current"}: no such job`);
+  const { process, line, done } = job;
+  if (name === "bg" && job.state !== "Stopped") return job.status === undefined ? fail(`job ${job.id} already in background`, 0) : fail("job has terminated");
+  out(name === "bg" ? `${shell.jobs.mark(job)} ${line} &\n` : `${line}\n`);
+  process.inBackground = name === "bg";
+  process.kill("SIGCONT");
+  if (name === "bg") return 0;
+  const status = await inForeground(run, line, () => done, process);
+  if (job.status !== undefined) shell.jobs.forget(job);
   return status;
 }
 
 async function wait({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   const words = argv.slice(1);
-  const interrupted = (): number => 128 + (constants.signals[shell.process.signal.reason as NodeJS.Signals] ?? 2);
-  const forget = (job: Job): void => shell.jobs.forget(job);
+  const interrupted = (): number => exitCodeOf(shell.process.signal.reason);
+  // at a prompt nobody else would let a stopped job go on
+  const end = async ({ process, done }: Job): Promise<number> =>
+    shell.interactive ? ((await process.unlessStopped(done)) ?? exitCodeOf(process.stoppedBy)) : done;
+  const forget = (job: Job): void => (job.status === undefined ? undefined : shell.jobs.forget(job));
   const named = words.indexOf("-p");
   const name = named < 0 ? undefined : words.splice(named, 2)[1];
   if (words[0] === "-n") {
@@ -47,7 +55,7 @@ async function wait({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   }
   if (words.length === 0) {
     for (const job of [...shell.jobs.list()]) {
-      if ((await run.untilSignal(job.done)) === undefined) return interrupted();
+      if ((await run.untilSignal(end(job))) === undefined) return interrupted();
       forget(job);
     }
     return 0;
@@ -63,7 +71,7 @@ async function wait({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
           : fail(`\`${word}': not a pid or valid job spec`, 2);
       continue;
     }
-    const ended = await run.untilSignal(job.done);
+    const ended = await run.untilSignal(end(job));
     if (ended === undefined) return interrupted();
     status = ended;
     forget(job);
@@ -71,24 +79,16 @@ async function wait({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   return status;
 }
 
-const NUMBERS = Object.entries(constants.signals).map(([name, number]) => [name.slice(3), number] as const);
-
-/** 9, KILL, SIGKILL; 137 is how a process exits that it has ended. */
-function signalOf(word: string): string | undefined {
-  if (word === "0" || word === "EXIT") return "0";
-  return NUMBERS.find(([name, number]) => (/^\d+$/.test(word) ? number === Number(word) % 128 : name === word.toUpperCase().replace(/^SIG/, "")))?.[0];
-}
-
 function kill({ argv, shell, run, out, fail }: BuiltinCall): number {
   const words = argv.slice(1);
   let signal: string | undefined = "TERM";
   if (words[0] === "-l" || words[0] === "-L") {
-    if (words.length === 1) out(`${NUMBERS.map(([name, number]) => `${String(number).padStart(2)}) SIG${name}`).join("\n")}\n`);
+    if (words.length === 1) out(`${SIGNALS.map((name, at) => `${String(at + 1).padStart(2)}) SIG${name}`).join("\n")}\n`);
     let status = 0;
     for (const word of words.slice(1)) {
       const name = signalOf(word);
       if (name === undefined) status = fail(`${word}: invalid signal specification`);
-      else out(`${/^\d+$/.test(word) ? name : NUMBERS.find(([one]) => one === name)![1]}\n`);
+      else out(`${/^\d+$/.test(word) ? name : SIGNALS.indexOf(name) + 1}\n`);
     }
     return status;
   }
@@ -109,22 +109,18 @@ function kill({ argv, shell, run, out, fail }: BuiltinCall): number {
       continue;
     }
     const pid = job?.pid ?? Math.abs(Number(word));
-    const process = run.processes.find(pid);
-    if (process !== undefined) {
-      if (signal !== "0") process.kill(`SIG${signal}`);
-    } else if (signal === "0" ? !run.host.processes().some((row) => row.pid === pid) && pid !== 1 : !run.host.signal(pid, `SIG${signal}` as NodeJS.Signals))
-      status = fail(`(${word}) - No such process`);
+    const problem = run.processes.signal(pid, `SIG${signal}`);
+    if (problem !== undefined) status = fail(`(${word}) - ${problem}`);
   }
   return status;
 }
 
 export const jobControl: Builtins = {
   jobs,
-  fg,
+  fg: resume,
   wait,
   kill,
-  // what runs in the background goes on there
-  bg: ({ argv, shell, fail }) => (shell.jobs.find(argv[1] ?? "%+") === undefined ? fail(`${argv[1] ?? "current"}: no such job`) : 0),
+  bg: resume,
   disown: ({ argv, shell }) => {
     const words = argv.slice(1).filter((word) => !word.startsWith("-"));
     for (const job of words.length > 0 ? words.flatMap((word) => shell.jobs.find(word) ?? []) : [...shell.jobs.list()]) shell.jobs.forget(job);

@@ -1,0 +1,34 @@
+/** What a shell waits for. Where somebody sits at it, Ctrl-Z ends the waiting, and what ran is a stopped job. */
+import type { Runner } from "./builtins/builtin.ts";
+import { LineJump } from "./jumps.ts";
+import type { Process } from "./processes.ts";
+import { exitCodeOf } from "./signals.ts";
+
+/** @param process that of a job which `fg` brings back */
+export async function inForeground(
+  { shell, processes }: Runner,
+  line: string,
+  start: (process: Process) => Promise<number>,
+  process = processes.make(),
+): Promise<number> {
+  const unlead = shell.process.lead(process);
+  const done = start(process);
+  if (!shell.interactive) return done.finally(unlead);
+  const { jobs } = shell;
+  processes.show(process, line, done);
+  jobs.foreground = process;
+  try {
+    const status = await process.unlessStopped(done);
+    if (status !== undefined) return status;
+  } finally {
+    jobs.foreground = undefined;
+    unlead();
+  }
+  process.inBackground = true;
+  processes.add(process, line, done);
+  // the next prompt tells of it
+  jobs.add(line, process, done);
+  // a loop would start the next one at once
+  if (shell.loops > 0) throw new LineJump(exitCodeOf(process.stoppedBy));
+  return exitCodeOf(process.stoppedBy);
+}

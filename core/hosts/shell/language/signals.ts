@@ -1,0 +1,18 @@
+/** Signals as Linux numbers them, whatever system the lab runs on. */
+
+/** From number 1 on. */
+export const SIGNALS: readonly string[] =
+  "HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS".split(
+    " ",
+  );
+
+/** KILL for 9, kill and SIGKILL, and for 137, as a process exits that it has ended. */
+export function signalOf(word: string): string | undefined {
+  if (word === "0" || word === "EXIT") return "0";
+  return /^\d+$/.test(word) ? SIGNALS[(Number(word) % 128) - 1] : SIGNALS.find((name) => name === word.toUpperCase().replace(/^SIG/, ""));
+}
+
+/** Of a process that this signal has ended or stopped. */
+export function exitCodeOf(signal: unknown): number {
+  return 129 + SIGNALS.indexOf(signalOf(String(signal)) ?? "TERM");
+}

@@ -1,0 +1,63 @@
+/** Where a shell looks up from its work: at signals, at a failure (`set -e`, ERR), and at others who wait for their turn. */
+import type { PipelineNode } from "unbash";
+import { ExitJump, SignalJump } from "./jumps.ts";
+import type { Evaluator } from "./evaluator.ts";
+
+/** Others get their turn after so long, ms. */
+const TURN_MS = 10;
+let turnAt: number | undefined;
+let turns = 0;
+
+/** Others get their turn now and then, and signals are heeded. */
+export function turn(run: Evaluator): Promise<void> | undefined {
+  if (run.shell.process.signal.aborted) return signalled(run);
+  if (run.shell.process.stoppedBy !== undefined) return run.shell.process.continued()?.then(() => turn(run));
+  if ((++turns & 15) !== 0) return undefined;
+  if (turnAt === undefined) {
+    // nobody waits yet: it counts from here until the others have had theirs
+    turnAt = performance.now();
+    setImmediate(() => (turnAt = undefined));
+  }
+  if (performance.now() - turnAt < TURN_MS) return undefined;
+  return new Promise((resolve) => setImmediate(() => resolve(run.shell.process.signal.aborted ? signalled(run) : undefined)));
+}
+
+/** `set -e` and ERR: of a block only what fails in it counts, and that has been looked at. */
+export async function mind(run: Evaluator, node: PipelineNode): Promise<void> {
+  const { shell } = run;
+  if (shell.status === 0 || shell.unminded > 0) return;
+  const kind = node.type === "Redirected" ? node.command.type : node.type;
+  if (!["Command", "Pipeline", "Subshell", "TestCommand", "ArithmeticCommand"].includes(kind)) return;
+  const { status } = shell;
+  const action = shell.traps.get("ERR");
+  if (action !== undefined && action !== "" && (shell.calls.length === 0 || shell.options.has("errtrace"))) {
+    shell.unminded++;
+    await trap(run, action).finally(() => shell.unminded--);
+    shell.status = status;
+  }
+  if (shell.options.has("errexit")) throw new ExitJump(status);
+}
+
+/** $BASH_COMMAND stays what it was. */
+export async function trap(run: Evaluator, action: string): Promise<void> {
+  const { shell } = run;
+  const { command } = shell;
+  shell.trapped++;
+  try {
+    await run.runText({ text: action, line: shell.line });
+  } finally {
+    shell.trapped--;
+    shell.command = command;
+  }
+}
+
+async function signalled(run: Evaluator): Promise<void> {
+  const { process, traps } = run.shell;
+  const signal = String(process.signal.reason).replace(/^SIG/, "");
+  const action = signal === "KILL" ? undefined : traps.get(signal);
+  if (action === undefined) throw new SignalJump(signal);
+  process.goOn();
+  const { status } = run.shell;
+  if (action !== "") await trap(run, action);
+  run.shell.status = status;
+}
