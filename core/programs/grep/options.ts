@@ -1,5 +1,5 @@
 /** grep's command line. */
-import { getopt, OptionError, type ReadOptions } from "../text/getopt.ts";
+import { Arguments } from "../text/getopt.ts";
 import { USAGE } from "./help.ts";
 
 export type Language = "basic" | "extended" | "fixed" | "perl";
@@ -55,77 +55,21 @@ export interface GrepOptions {
 /** The command line makes no sense. */
 export class UsageError extends Error {}
 
-const NAMES = {
-  letters: "0123456789A:B:C:D:EFGHILPTUVX:abcd:e:f:hiLlm:noqRrsuvwxyZz",
-  long: {
-    "after-context": "A:",
-    "basic-regexp": "G",
-    "before-context": "B:",
-    binary: "U",
-    "binary-files": "binary-files:",
-    "byte-offset": "b",
-    color: "color::",
-    colour: "color::",
-    context: "C:",
-    count: "c",
-    "dereference-recursive": "R",
-    devices: "D:",
-    directories: "d:",
-    exclude: "exclude:",
-    "exclude-dir": "exclude-dir:",
-    "exclude-from": "exclude-from:",
-    "extended-regexp": "E",
-    file: "f:",
-    "files-with-matches": "l",
-    "files-without-match": "L",
-    "fixed-regexp": "F",
-    "fixed-strings": "F",
-    "group-separator": "group-separator:",
-    help: "help",
-    include: "include:",
-    "initial-tab": "T",
-    "ignore-case": "i",
-    "invert-match": "v",
-    label: "label:",
-    "line-buffered": "line-buffered",
-    "line-number": "n",
-    "line-regexp": "x",
-    "max-count": "m:",
-    "no-filename": "h",
-    "no-group-separator": "no-group-separator",
-    "no-ignore-case": "no-ignore-case",
-    "no-messages": "s",
-    null: "Z",
-    "null-data": "z",
-    "only-matching": "o",
-    "perl-regexp": "P",
-    quiet: "q",
-    recursive: "r",
-    regexp: "e:",
-    silent: "q",
-    text: "a",
-    "unix-byte-offsets": "u",
-    version: "V",
-    "with-filename": "H",
-    "word-regexp": "w",
-  },
-} as const;
+const SPEC =
+  "A,after-context: G,basic-regexp B,before-context: U,binary binary-files: b,byte-offset color,colour:: C,context: c,count R,dereference-recursive " +
+  "D,devices: d,directories: exclude: exclude-dir: exclude-from: E,extended-regexp f,file: l,files-with-matches L,files-without-match " +
+  "F,fixed-regexp,fixed-strings group-separator: help include: T,initial-tab i,ignore-case v,invert-match label: line-buffered n,line-number " +
+  "x,line-regexp m,max-count: h,no-filename no-group-separator no-ignore-case s,no-messages Z,null z,null-data o,only-matching P,perl-regexp " +
+  "q,quiet,silent r,recursive e,regexp: a,text u,unix-byte-offsets V,version H,with-filename w,word-regexp 0 1 2 3 4 5 6 7 8 9 I X: y";
 
 const LANGUAGES: Readonly<Record<string, Language>> = { G: "basic", E: "extended", F: "fixed", P: "perl" };
 const DIRECTORIES = ["read", "recurse", "skip"] as const;
 
-function read(argv: readonly string[]): ReadOptions {
-  try {
-    return getopt(argv, NAMES);
-  } catch (error) {
-    if (error instanceof OptionError) throw new UsageError(`grep: ${error.message}\n${USAGE}`, { cause: error });
-    throw error;
-  }
-}
-
 /** @param language that of egrep and fgrep @throws UsageError */
 export function readCommandLine(argv: readonly string[], language: Language | undefined): GrepOptions {
-  const { options, words } = read(argv);
+  const { given: read, words, problem } = new Arguments(argv, SPEC);
+  if (problem !== undefined) throw new UsageError(`grep: ${problem}\n${USAGE}`);
+  const options = read.map(({ name, value = "" }) => ({ name, value }));
   const given = new Map(options.map(({ name, value }) => [name, value]));
   const has = (name: string): boolean => given.has(name);
   const values = (name: string): string[] => options.filter((one) => one.name === name).map((one) => one.value);

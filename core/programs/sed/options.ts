@@ -1,5 +1,5 @@
 /** sed's command line. */
-import { getopt, OptionError, type ReadOptions } from "../text/getopt.ts";
+import { Arguments } from "../text/getopt.ts";
 import { USAGE } from "./help.ts";
 
 /** A piece of the script, and where it stands. */
@@ -29,45 +29,17 @@ export interface SedOptions {
 /** The command line makes no sense. */
 export class UsageError extends Error {}
 
-const NAMES = {
-  letters: "bsnrzuEe:f:l:i::V:hs",
-  long: {
-    binary: "b",
-    regexp: "r",
-    "regexp-extended": "r",
-    debug: "debug",
-    "in-place": "i::",
-    expression: "e:",
-    file: "f:",
-    "follow-symlinks": "follow-symlinks",
-    "line-length": "l:",
-    "null-data": "z",
-    "zero-terminated": "z",
-    quiet: "n",
-    posix: "posix",
-    silent: "n",
-    sandbox: "sandbox",
-    separate: "s",
-    unbuffered: "u",
-    version: "version",
-    help: "h",
-  },
-} as const;
+const SPEC =
+  "b,binary r,regexp,regexp-extended debug i:: in-place:: e,expression: f,file: follow-symlinks l,line-length: z,null-data,zero-terminated " +
+  "n,quiet,silent posix sandbox s,separate u,unbuffered version h,help E V:";
 
 const WIDTH = 70;
 
-function read(argv: readonly string[]): ReadOptions {
-  try {
-    return getopt(argv, NAMES);
-  } catch (error) {
-    if (error instanceof OptionError) throw new UsageError(`sed: ${error.message}\n${USAGE}`, { cause: error });
-    throw error;
-  }
-}
-
 /** @throws UsageError */
 export function readCommandLine(argv: readonly string[]): SedOptions {
-  const { options, words } = read(argv);
+  const { given: read, words, problem } = new Arguments(argv, SPEC);
+  if (problem !== undefined) throw new UsageError(`sed: ${problem}\n${USAGE}`);
+  const options = read.map(({ name, value = "" }) => ({ name: name === "in-place" ? "i" : name, value }));
   const given = new Map(options.map(({ name, value }) => [name, value]));
   const has = (name: string): boolean => given.has(name);
   const script = options.flatMap(({ name, value }): ScriptPart[] => (name === "e" ? [{ text: value }] : name === "f" ? [{ file: value }] : []));

@@ -4,8 +4,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { fileInput } from "./file-input.ts";
-import { misuse } from "./misuse.ts";
-import { type Options, readOptions } from "./options.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
 interface Algorithm {
   /** as Node knows it */
@@ -26,23 +25,9 @@ const ALGORITHMS: Readonly<Record<string, Algorithm>> = {
   b2sum: { hash: "blake2b512", tag: "BLAKE2b", digits: 128 },
 };
 
-const OPTIONS = {
-  valued: {},
-  plain: {
-    "--check": ["-c"],
-    "--binary": ["-b"],
-    "--text": ["-t"],
-    "--tag": [],
-    "--zero": ["-z"],
-    "--ignore-missing": [],
-    "--quiet": [],
-    "--status": [],
-    "--strict": [],
-    "--warn": ["-w"],
-  },
-} as const;
+const OPTIONS = "check,c binary,b text,t tag zero,z ignore-missing quiet status strict warn,w";
 
-const ONLY_CHECKING = ["--ignore-missing", "--status", "--warn", "--quiet", "--strict"] as const;
+const ONLY_CHECKING = ["ignore-missing", "status", "warn", "quiet", "strict"] as const;
 
 async function sumOf(io: ProgramIo, file: string, { hash }: Algorithm): Promise<string> {
   const sum = createHash(hash);
@@ -50,25 +35,25 @@ async function sumOf(io: ProgramIo, file: string, { hash }: Algorithm): Promise<
   return sum.digest("hex");
 }
 
-function misused(program: string, options: Options): string | undefined {
-  const checks = options.has("--check");
+function misused(program: string, options: Arguments): string | undefined {
+  const checks = options.has("check");
   const meaningless = ONLY_CHECKING.find((option) => !checks && options.has(option));
   const problem =
     meaningless !== undefined
-      ? `the ${meaningless} option is meaningful only when verifying checksums`
-      : checks && options.has("--tag")
+      ? `the --${meaningless} option is meaningful only when verifying checksums`
+      : checks && options.has("tag")
         ? "the --tag option is meaningless when verifying checksums"
-        : checks && options.has("--zero")
+        : checks && options.has("zero")
           ? "the --zero option is not supported when verifying checksums"
-          : checks && (options.has("--binary") || options.has("--text"))
+          : checks && (options.has("binary") || options.has("text"))
             ? "the --binary and --text options are meaningless when verifying checksums"
             : undefined;
-  return problem === undefined ? misuse(program, options) : `${program}: ${problem}\nTry '${program} --help' for more information.\n`;
+  return problem === undefined ? options.misuse(program) : `${program}: ${problem}\nTry '${program} --help' for more information.\n`;
 }
 
 function digest(program: string, algorithm: Algorithm): ShellCommand {
   return async (io) => {
-    const options = readOptions(io.argv, OPTIONS);
+    const options = new Arguments(io.argv, OPTIONS);
     const wrong = misused(program, options);
     if (wrong !== undefined) {
       io.stderr.write(wrong);
@@ -78,11 +63,11 @@ function digest(program: string, algorithm: Algorithm): ShellCommand {
     let code = 0;
     for (const file of files) {
       try {
-        if (options.has("--check")) code = (await check(program, algorithm, file, options, io)) ? code : 1;
+        if (options.has("check")) code = (await check(program, algorithm, file, options, io)) ? code : 1;
         else io.stdout.write(lineOf(file, await sumOf(io, file, algorithm), algorithm, options));
       } catch (error) {
         const why = fileError(error);
-        io.stderr.write(`${program}: ${file}: ${options.has("--check") && why === "Is a directory" ? "read error" : why}\n`);
+        io.stderr.write(`${program}: ${file}: ${options.has("check") && why === "Is a directory" ? "read error" : why}\n`);
         code = 1;
       }
       if (io.signal.aborted) return 130;
@@ -92,11 +77,11 @@ function digest(program: string, algorithm: Algorithm): ShellCommand {
 }
 
 /** A name that would break its line is written with backslashes, and one in front of the line tells of them. */
-function lineOf(file: string, sum: string, { tag }: Algorithm, options: Options): string {
-  if (options.has("--zero")) return options.has("--tag") ? `${tag} (${file}) = ${sum}\0` : `${sum} ${options.has("--binary") ? "*" : " "}${file}\0`;
+function lineOf(file: string, sum: string, { tag }: Algorithm, options: Arguments): string {
+  if (options.has("zero")) return options.has("tag") ? `${tag} (${file}) = ${sum}\0` : `${sum} ${options.has("binary") ? "*" : " "}${file}\0`;
   const name = file.replaceAll("\\", "\\\\").replaceAll("\n", "\\n").replaceAll("\r", "\\r");
   const mark = name === file ? "" : "\\";
-  return options.has("--tag") ? `${mark}${tag} (${name}) = ${sum}\n` : `${mark}${sum} ${options.has("--binary") ? "*" : " "}${name}\n`;
+  return options.has("tag") ? `${mark}${tag} (${name}) = ${sum}\n` : `${mark}${sum} ${options.has("binary") ? "*" : " "}${name}\n`;
 }
 
 interface Listed {
@@ -115,7 +100,7 @@ function listed(line: string, { tag, digits }: Algorithm): Listed | undefined {
 }
 
 /** @returns whether all is well that the list `from` names */
-async function check(program: string, algorithm: Algorithm, from: string, options: Options, io: ProgramIo): Promise<boolean> {
+async function check(program: string, algorithm: Algorithm, from: string, options: Arguments, io: ProgramIo): Promise<boolean> {
   const parts: Buffer[] = [];
   for await (const piece of fileInput(io, from)) parts.push(piece);
   const lines = Buffer.concat(parts)
@@ -125,7 +110,7 @@ async function check(program: string, algorithm: Algorithm, from: string, option
   const name = from === "-" ? "'standard input'" : from;
   const complain = (text: string): void => void io.stderr.write(`${program}: ${text}\n`);
   const tell = (file: string, result: string): void =>
-    void (options.has("--status") || io.stdout.write(`${/\n/.test(file) ? "\\" : ""}${file.replaceAll("\n", "\\n")}: ${result}\n`));
+    void (options.has("status") || io.stdout.write(`${/\n/.test(file) ? "\\" : ""}${file.replaceAll("\n", "\\n")}: ${result}\n`));
   const count = { right: 0, wrong: 0, unreadable: 0, malformed: 0 };
   let found = 0;
   for (const [at, line] of lines.entries()) {
@@ -133,17 +118,17 @@ async function check(program: string, algorithm: Algorithm, from: string, option
     const entry = listed(line, algorithm);
     if (entry === undefined) {
       count.malformed++;
-      if (options.has("--warn")) complain(`${name}: ${at + 1}: improperly formatted ${algorithm.tag} checksum line`);
+      if (options.has("warn")) complain(`${name}: ${at + 1}: improperly formatted ${algorithm.tag} checksum line`);
       continue;
     }
     found++;
     try {
       const same = (await sumOf(io, entry.file, algorithm)) === entry.sum;
       count[same ? "right" : "wrong"]++;
-      if (!same || !options.has("--quiet")) tell(entry.file, same ? "OK" : "FAILED");
+      if (!same || !options.has("quiet")) tell(entry.file, same ? "OK" : "FAILED");
     } catch (error) {
       const why = fileError(error);
-      if (why === "No such file or directory" && options.has("--ignore-missing")) continue;
+      if (why === "No such file or directory" && options.has("ignore-missing")) continue;
       complain(`${entry.file}: ${why}`);
       tell(entry.file, "FAILED open or read");
       count.unreadable++;
@@ -153,10 +138,10 @@ async function check(program: string, algorithm: Algorithm, from: string, option
     complain(`${name}: no properly formatted checksum lines found`);
     return false;
   }
-  if (!options.has("--status")) for (const warning of warnings(count)) complain(`WARNING: ${warning}`);
-  const none = options.has("--ignore-missing") && count.right + count.wrong === 0;
-  if (none && !options.has("--status")) complain(`${name}: no file was verified`);
-  return !none && count.wrong + count.unreadable === 0 && !(options.has("--strict") && count.malformed > 0);
+  if (!options.has("status")) for (const warning of warnings(count)) complain(`WARNING: ${warning}`);
+  const none = options.has("ignore-missing") && count.right + count.wrong === 0;
+  if (none && !options.has("status")) complain(`${name}: no file was verified`);
+  return !none && count.wrong + count.unreadable === 0 && !(options.has("strict") && count.malformed > 0);
 }
 
 function warnings({ wrong, unreadable, malformed }: Readonly<Record<"wrong" | "unreadable" | "malformed", number>>): string[] {

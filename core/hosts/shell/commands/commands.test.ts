@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { statusBlock } from "./unit-status.ts";
 import { runLines, smallWorld } from "../testing/small-world.ts";
-import { readOptions } from "./options.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
 const world = smallWorld();
 afterAll(() => world.remove());
@@ -497,15 +497,15 @@ describe("fault", () => {
 });
 
 describe("options", () => {
-  const table = { valued: { "--lines": ["-n"] }, plain: { "--follow": ["-f"], "--tty": ["-t"], "--stdin": ["-i"] } };
+  const table = "lines,n: follow,f tty,t stdin,i";
   it("come long, short, joined and grouped", () => {
-    for (const argv of [["-n", "5"], ["-n5"], ["--lines=5"], ["--lines", "5"]]) expect(readOptions(argv, table).value("--lines")).toBe("5");
-    const grouped = readOptions(["-it", "pod", "--", "-f"], table);
-    expect([grouped.has("--stdin"), grouped.has("--tty"), grouped.has("--follow"), grouped.words]).toEqual([true, true, false, ["pod", "-f"]]);
+    for (const argv of [["-n", "5"], ["-n5"], ["--lines=5"], ["--lines", "5"]]) expect(new Arguments(argv, table).value("lines")).toBe("5");
+    const grouped = new Arguments(["-it", "pod", "--", "-f"], table);
+    expect([grouped.has("stdin"), grouped.has("tty"), grouped.has("follow"), grouped.words]).toEqual([true, true, false, ["pod", "-f"]]);
   });
   it("end where a command begins, and tell what they do not know", () => {
-    expect(readOptions(["-t", "pod", "ls", "-la"], table, 2).words).toEqual(["pod", "ls", "-la"]);
-    expect(readOptions(["--bogus"], table).unknown).toBe("--bogus");
-    expect(readOptions(["-n"], table).incomplete).toBe("-n");
+    expect(new Arguments(["-t", "pod", "ls", "-la"], table, 2).words).toEqual(["pod", "ls", "-la"]);
+    expect(new Arguments(["--bogus"], table).unknown).toBe("--bogus");
+    expect(new Arguments(["-n"], table).incomplete).toBe("-n");
   });
 });

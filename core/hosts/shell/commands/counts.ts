@@ -2,8 +2,7 @@
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { fileInput } from "./file-input.ts";
-import { misuse } from "./misuse.ts";
-import { type Options, readOptions } from "./options.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
 /** Takes the bytes as they come, and then says what it made of them. */
 interface Counter {
@@ -56,12 +55,12 @@ function systemV(): Counter {
   return { take, line };
 }
 
-const SUM = { valued: {}, plain: { "--sysv": ["-s"], "-r": [] } } as const;
+const SUM = "sysv,s r";
 
-function counting(program: string, table: Parameters<typeof readOptions>[1], counter: (options: Options) => Counter): ShellCommand {
+function counting(program: string, table: string, counter: (options: Arguments) => Counter): ShellCommand {
   return async (io) => {
-    const options = readOptions(io.argv, table);
-    const wrong = misuse(program, options);
+    const options = new Arguments(io.argv, table);
+    const wrong = options.misuse(program);
     if (wrong !== undefined) {
       io.stderr.write(wrong);
       return 1;
@@ -86,6 +85,6 @@ function counting(program: string, table: Parameters<typeof readOptions>[1], cou
 }
 
 export const commands: Commands = {
-  cksum: counting("cksum", { valued: {}, plain: {} }, crc),
-  sum: counting("sum", SUM, (options) => (options.has("--sysv") ? systemV() : bsd())),
+  cksum: counting("cksum", "", crc),
+  sum: counting("sum", SUM, (options) => (options.has("sysv") ? systemV() : bsd())),
 };

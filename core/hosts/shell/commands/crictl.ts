@@ -5,36 +5,20 @@ import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { execInContainer } from "./container-exec.ts";
 import { writeLog } from "./container-log.ts";
 import { age, size, table } from "./crictl-tables.ts";
-import { type Options, type OptionTable, readOptions } from "./options.ts";
 import { terminalOf } from "./streams.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const GLOBAL: OptionTable = {
-  valued: { "--runtime-endpoint": ["-r"], "--image-endpoint": ["-i"], "--timeout": ["-t"], "--config": ["-c"] },
-  plain: { "--debug": ["-D"] },
-};
-const LISTS: OptionTable = {
-  valued: {
-    "--name": [],
-    "--state": ["-s"],
-    "--pod": ["-p"],
-    "--label": [],
-    "--output": ["-o"],
-    "--last": ["-n"],
-    "--namespace": [],
-    "--image": [],
-    "--id": [],
-  },
-  plain: { "--all": ["-a"], "--quiet": ["-q"], "--no-trunc": [], "--latest": ["-l"], "--verbose": ["-v"] },
-};
-const LOGS: OptionTable = { valued: { "--tail": ["-n"], "--since": [] }, plain: { "--follow": ["-f"], "--timestamps": ["-t"], "--previous": ["-p"] } };
-const EXEC: OptionTable = { valued: { "--timeout": [], "--transport": [] }, plain: { "--interactive": ["-i"], "--tty": ["-t"], "--sync": ["-s"] } };
-const STOP: OptionTable = { valued: { "--timeout": ["-t"] }, plain: { "--all": ["-a"], "--force": ["-f"] } };
+const GLOBAL = "runtime-endpoint,r: image-endpoint,i: timeout,t: config,c: debug,D";
+const LISTS = "name: state,s: pod,p: label: output,o: last,n: namespace: image: id: all,a quiet,q no-trunc latest,l verbose,v";
+const LOGS = "tail,n: since: follow,f timestamps,t previous,p";
+const EXEC = "timeout: transport: interactive,i tty,t sync,s";
+const STOP = "timeout,t: all,a force,f";
 
 const SHORT = 13;
 const NAMES: Readonly<Record<string, string>> = { remove: "rm", log: "logs", image: "images", img: "images", stopc: "stop" };
 
 const crictl: ShellCommand = async (io, shell) => {
-  const global = readOptions(io.argv, GLOBAL, 1);
+  const global = new Arguments(io.argv, GLOBAL, 1);
   const [given, ...rest] = global.words;
   const desk = shell.host.containers;
   if (given === undefined || given === "help") {
@@ -57,7 +41,7 @@ const crictl: ShellCommand = async (io, shell) => {
     io.stderr.write(`No help topic for '${given}'\n`);
     return 3;
   }
-  const options = readOptions(rest, run.options, run.wordsBeforeRest);
+  const options = new Arguments(rest, run.options, run.wordsBeforeRest);
   const wrong = options.unknown ?? options.incomplete;
   if (wrong !== undefined) {
     io.stderr.write(
@@ -75,9 +59,9 @@ const crictl: ShellCommand = async (io, shell) => {
 };
 
 interface Verb {
-  readonly options: OptionTable;
+  readonly options: string;
   readonly wordsBeforeRest?: number;
-  run(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, options: Options): number | Promise<number>;
+  run(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, options: Arguments): number | Promise<number>;
 }
 
 const VERBS: Readonly<Record<string, Verb>> = {
@@ -104,9 +88,9 @@ const VERBS: Readonly<Record<string, Verb>> = {
   exec: { options: EXEC, wordsBeforeRest: 1, run: exec },
   stop: {
     options: STOP,
-    run: (io, _shell, desk, options) => each(io, containersOf(desk, options), (one) => desk.stop(one.id, Number(options.value("--timeout") ?? "0") * 1000)),
+    run: (io, _shell, desk, options) => each(io, containersOf(desk, options), (one) => desk.stop(one.id, Number(options.value("timeout") ?? "0") * 1000)),
   },
-  rm: { options: STOP, run: (io, _shell, desk, options) => each(io, containersOf(desk, options), (one) => desk.remove(one.id, options.has("--force"))) },
+  rm: { options: STOP, run: (io, _shell, desk, options) => each(io, containersOf(desk, options), (one) => desk.remove(one.id, options.has("force"))) },
   stopp: {
     options: STOP,
     run: (io, _shell, desk, { words }) =>
@@ -123,7 +107,7 @@ const VERBS: Readonly<Record<string, Verb>> = {
       each(
         io,
         options.words.map((word) => podNamed(desk, word)),
-        (one) => desk.removePod(one.id, options.has("--force")),
+        (one) => desk.removePod(one.id, options.has("force")),
         "Removed sandbox ",
       ),
   },
@@ -159,8 +143,8 @@ function podNamed(desk: ContainerDesk, given: string): PodRow {
   return found;
 }
 
-function containersOf(desk: ContainerDesk, options: Options): readonly ContainerRow[] {
-  if (options.has("--all")) return desk.containers();
+function containersOf(desk: ContainerDesk, options: Arguments): readonly ContainerRow[] {
+  if (options.has("all")) return desk.containers();
   if (options.words.length === 0) throw new ContainerError("ID cannot be empty");
   return options.words.map((word) => containerNamed(desk, word));
 }
@@ -176,16 +160,16 @@ async function each<T extends { readonly id: string }>(io: ProgramIo, rows: read
 /** What was asked for by pattern, newest first. */
 function filtered<T extends { readonly id: string; readonly labels: Readonly<Record<string, string>> }>(
   rows: readonly T[],
-  options: Options,
+  options: Arguments,
   name: (row: T) => string,
 ): readonly T[] {
-  const pattern = options.value("--name");
-  const [label, wanted] = (options.value("--label") ?? "").split("=");
-  const last = options.has("--latest") ? 1 : Number(options.value("--last") ?? "0");
+  const pattern = options.value("name");
+  const [label, wanted] = (options.value("label") ?? "").split("=");
+  const last = options.has("latest") ? 1 : Number(options.value("last") ?? "0");
   const found = rows.filter(
     (row) =>
       (pattern === undefined || matches(name(row), pattern)) &&
-      row.id.startsWith(options.value("--id") ?? "") &&
+      row.id.startsWith(options.value("id") ?? "") &&
       (label === undefined || label === "" || (wanted === undefined ? label in row.labels : row.labels[label] === wanted)),
   );
   return last > 0 ? found.slice(0, last) : found;
@@ -200,17 +184,17 @@ function matches(name: string, pattern: string): boolean {
   }
 }
 
-function ps(io: ProgramIo, desk: ContainerDesk, options: Options): number {
-  const state = options.value("--state")?.toLowerCase();
-  const all = options.has("--all") || options.has("--latest") || options.value("--last") !== undefined || state !== undefined;
+function ps(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
+  const state = options.value("state")?.toLowerCase();
+  const all = options.has("all") || options.has("latest") || options.value("last") !== undefined || state !== undefined;
   const rows = filtered(desk.containers(), options, (one) => one.name).filter(
     (one) =>
       (all || one.state === "running") &&
       (state === undefined || one.state === state) &&
-      one.podId.startsWith(options.value("--pod") ?? "") &&
-      one.image.includes(options.value("--image") ?? ""),
+      one.podId.startsWith(options.value("pod") ?? "") &&
+      one.image.includes(options.value("image") ?? ""),
   );
-  if (options.value("--output") === "json")
+  if (options.value("output") === "json")
     return json(io, [
       {
         containers: rows.map((one) => ({
@@ -225,9 +209,9 @@ function ps(io: ProgramIo, desk: ContainerDesk, options: Options): number {
         })),
       },
     ]);
-  if (options.has("--quiet")) io.stdout.write(rows.map((one) => `${one.id}\n`).join(""));
+  if (options.has("quiet")) io.stdout.write(rows.map((one) => `${one.id}\n`).join(""));
   else {
-    const short = (text: string): string => (options.has("--no-trunc") ? text : text.replace(/^sha256:/, "").slice(0, SHORT));
+    const short = (text: string): string => (options.has("no-trunc") ? text : text.replace(/^sha256:/, "").slice(0, SHORT));
     const now = Date.now();
     io.stdout.write(
       table(
@@ -249,14 +233,14 @@ function ps(io: ProgramIo, desk: ContainerDesk, options: Options): number {
   return 0;
 }
 
-function pods(io: ProgramIo, desk: ContainerDesk, options: Options): number {
-  const state = options.value("--state")?.toLowerCase();
+function pods(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
+  const state = options.value("state")?.toLowerCase();
   const rows = filtered(desk.pods(), options, (one) => one.name).filter(
     (one) =>
       (state === undefined || state === (one.ready ? "ready" : "notready")) &&
-      (options.value("--namespace") === undefined || matches(one.namespace, options.value("--namespace")!)),
+      (options.value("namespace") === undefined || matches(one.namespace, options.value("namespace")!)),
   );
-  if (options.value("--output") === "json")
+  if (options.value("output") === "json")
     return json(io, [
       {
         items: rows.map((one) => ({
@@ -268,14 +252,14 @@ function pods(io: ProgramIo, desk: ContainerDesk, options: Options): number {
         })),
       },
     ]);
-  if (options.has("--quiet")) io.stdout.write(rows.map((one) => `${one.id}\n`).join(""));
+  if (options.has("quiet")) io.stdout.write(rows.map((one) => `${one.id}\n`).join(""));
   else {
     const now = Date.now();
     io.stdout.write(
       table(
         ["POD ID", "CREATED", "STATE", "NAME", "NAMESPACE", "ATTEMPT", "RUNTIME"],
         rows.map((one) => [
-          options.has("--no-trunc") ? one.id : one.id.slice(0, SHORT),
+          options.has("no-trunc") ? one.id : one.id.slice(0, SHORT),
           age(now - one.createdAt),
           one.ready ? "Ready" : "NotReady",
           one.name,
@@ -289,9 +273,9 @@ function pods(io: ProgramIo, desk: ContainerDesk, options: Options): number {
   return 0;
 }
 
-function images(io: ProgramIo, desk: ContainerDesk, options: Options): number {
+function images(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
   const rows = desk.images();
-  if (options.has("--quiet")) io.stdout.write(rows.map((one) => `${one.id}\n`).join(""));
+  if (options.has("quiet")) io.stdout.write(rows.map((one) => `${one.id}\n`).join(""));
   else
     io.stdout.write(
       table(
@@ -308,12 +292,12 @@ function json(io: ProgramIo, values: readonly object[]): number {
   return 0;
 }
 
-function logs(io: ProgramIo, desk: ContainerDesk, options: Options): Promise<number> {
+function logs(io: ProgramIo, desk: ContainerDesk, options: Arguments): Promise<number> {
   const container = containerNamed(desk, options.words[0] ?? "");
-  return writeLog(io, desk, container, { tail: options.value("--tail"), timestamps: options.has("--timestamps"), follow: options.has("--follow") });
+  return writeLog(io, desk, container, { tail: options.value("tail"), timestamps: options.has("timestamps"), follow: options.has("follow") });
 }
 
-async function exec(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, { words }: Options): Promise<number> {
+async function exec(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, { words }: Arguments): Promise<number> {
   const [id = "", ...rest] = words;
   const command = rest[0] === "--" ? rest.slice(1) : rest;
   const container = containerNamed(desk, id);

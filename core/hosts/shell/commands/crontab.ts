@@ -4,11 +4,11 @@ import { dirname } from "node:path";
 import { CrontabError, parseCrontab } from "../../../ground/schedule/crontab.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { runEditor } from "./editors.ts";
-import { readOptions } from "./options.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import { writeMade } from "./made.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = { valued: { "-u": [] }, plain: { "-l": [], "-e": [], "-r": [], "-i": [] } } as const;
+const OPTIONS = "u: l e r i";
 const USAGE = `usage: crontab [-u user] FILE     install FILE ("-": what is piped in)
        crontab [-u user] -l       show what is installed
        crontab [-u user] -e       edit it
@@ -19,8 +19,8 @@ const EMPTY = `# Each line: minute hour day-of-month month day-of-week command
 `;
 
 const crontab: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, OPTIONS);
-  const user = options.value("-u") ?? currentUser().name;
+  const options = new Arguments(io.argv, OPTIONS);
+  const user = options.value("u") ?? currentUser().name;
   if (options.unknown !== undefined || options.incomplete !== undefined || !/^[\w-]+$/.test(user)) {
     io.stderr.write(USAGE);
     return 1;
@@ -40,16 +40,16 @@ const crontab: ShellCommand = async (io, shell) => {
     shell.host.journal.add("cron.service", 1001, `(${user}) REPLACE (${user})`, "crontab");
     return true;
   };
-  if (options.has("-l") || options.has("-r")) {
+  if (options.has("l") || options.has("r")) {
     if (!existsSync(table)) {
       io.stderr.write(`no crontab for ${user}\n`);
       return 1;
     }
-    if (options.has("-l")) io.stdout.write(readFileSync(table, "utf8"));
+    if (options.has("l")) io.stdout.write(readFileSync(table, "utf8"));
     else rmSync(table);
     return 0;
   }
-  if (options.has("-e")) {
+  if (options.has("e")) {
     const draft = `/tmp/crontab.${process.pid}`;
     const real = files.real(draft);
     const before = existsSync(table) ? readFileSync(table, "utf8") : EMPTY;

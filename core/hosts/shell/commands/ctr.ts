@@ -4,12 +4,12 @@ import { type ContainerDesk, ContainerError } from "../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { execInContainer } from "./container-exec.ts";
 import { size } from "./crictl-tables.ts";
-import { readOptions } from "./options.ts";
 import { terminalOf } from "./streams.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const GLOBAL = { valued: { "--namespace": ["-n"], "--address": ["-a"], "--timeout": [] }, plain: { "--debug": [] } } as const;
-const LIST = { valued: {}, plain: { "--quiet": ["-q"] } } as const;
-const EXEC = { valued: { "--exec-id": [], "--cwd": [] }, plain: { "--tty": ["-t"] } } as const;
+const GLOBAL = "namespace,n: address,a: timeout: debug";
+const LIST = "quiet,q";
+const EXEC = "exec-id: cwd: tty,t";
 
 /** The kubelet's containers are all in it, and ctr looks elsewhere unless it is told. */
 const NAMESPACE = "k8s.io";
@@ -40,11 +40,12 @@ function rowsOf(desk: ContainerDesk, object: Objects): readonly (readonly string
 }
 
 async function exec(io: ProgramIo, shell: ShellControl, argv: readonly string[]): Promise<number> {
-  const { words, unknown, value } = readOptions(argv, EXEC, 1);
+  const options = new Arguments(argv, EXEC, 1);
+  const { words, unknown } = options;
   const [id = "", ...command] = words;
   if (unknown !== undefined) throw new ContainerError(`flag provided but not defined: ${unknown}`);
   if (id === "") throw new ContainerError("container id must be provided");
-  if (value("--exec-id") === undefined) throw new ContainerError("exec-id must be provided");
+  if (options.value("exec-id") === undefined) throw new ContainerError("exec-id must be provided");
   // ctr takes no short ids
   if (shell.host.containers?.containers().some((one) => one.id === id) !== true)
     throw new ContainerError(`container "${id}" in namespace "${NAMESPACE}": not found`);
@@ -52,7 +53,7 @@ async function exec(io: ProgramIo, shell: ShellControl, argv: readonly string[])
 }
 
 const ctr: ShellCommand = async (io, shell) => {
-  const global = readOptions(io.argv, GLOBAL, 1);
+  const global = new Arguments(io.argv, GLOBAL, 1);
   const [given = "", verb = "list", ...rest] = global.words;
   // c, container, containers
   const object = OBJECTS.find((one) => given === one[0] || `${given.replace(/s$/, "")}s` === one);
@@ -64,8 +65,8 @@ const ctr: ShellCommand = async (io, shell) => {
     if (object === undefined || !/^(ls|list)$/.test(verb))
       throw new ContainerError(`the lab has ctr containers ls, tasks ls, images ls and tasks exec, not ${given} ${verb}`.trimEnd());
     const [head, ...rows] = rowsOf(desk, object);
-    const seen = (global.value("--namespace") ?? io.env["CONTAINERD_NAMESPACE"]) === NAMESPACE ? rows : [];
-    io.stdout.write(readOptions(rest, LIST).has("--quiet") ? seen.map(([name]) => `${name!}\n`).join("") : table([head!, ...seen]));
+    const seen = (global.value("namespace") ?? io.env["CONTAINERD_NAMESPACE"]) === NAMESPACE ? rows : [];
+    io.stdout.write(new Arguments(rest, LIST).has("quiet") ? seen.map(([name]) => `${name!}\n`).join("") : table([head!, ...seen]));
     return 0;
   } catch (error) {
     if (!(error instanceof ContainerError)) throw error;

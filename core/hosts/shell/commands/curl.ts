@@ -6,40 +6,12 @@ import { releaseAt } from "../web/releases.ts";
 import { send, WebError } from "../web/request.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { writeMade } from "./made.ts";
-import { type Options, readOptions } from "./options.ts";
 import { readFileSync } from "../../../ground/platform/rights/fs.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: {
-    "--request": ["-X"],
-    "--output": ["-o"],
-    "--write-out": ["-w"],
-    "--user": ["-u"],
-    "--user-agent": ["-A"],
-    "--max-time": ["-m"],
-    "--connect-timeout": [],
-    "--cacert": [],
-    "--cert": ["-E"],
-    "--key": [],
-    "--retry": [],
-  },
-  plain: {
-    "--silent": ["-s"],
-    "--show-error": ["-S"],
-    "--fail": ["-f"],
-    "--insecure": ["-k"],
-    "--location": ["-L"],
-    "--include": ["-i"],
-    "--head": ["-I"],
-    "--verbose": ["-v"],
-    "--remote-name": ["-O"],
-    "--get": ["-G"],
-    "--no-buffer": ["-N"],
-    "--http1.1": [],
-    "--http2": [],
-    "--progress-bar": ["-#"],
-  },
-} as const;
+const OPTIONS =
+  "request,X: output,o: write-out,w: user,u: user-agent,A: max-time,m: connect-timeout: cacert: cert,E: key: retry: silent,s show-error,S fail,f " +
+  "insecure,k location,L include,i head,I verbose,v remote-name,O get,G no-buffer,N http1.1 http2 progress-bar,#";
 
 /** May be given again and again. */
 const LISTS: Readonly<Record<string, "header" | "data" | "binary" | "urlencode">> = {
@@ -54,7 +26,7 @@ const LISTS: Readonly<Record<string, "header" | "data" | "binary" | "urlencode">
 };
 
 interface Given {
-  readonly options: Options;
+  readonly options: Arguments;
   readonly headers: readonly (readonly [string, string])[];
   /** undefined where nothing is sent */
   readonly data: Buffer | undefined;
@@ -79,7 +51,7 @@ async function readGiven(io: ProgramIo): Promise<Given> {
     else data.push(await dataOf(value, word !== "--data-raw", kind === "data", io));
   }
   const body = data.length === 0 ? undefined : Buffer.concat(data.flatMap((part, at) => (at === 0 ? [part] : [Buffer.from("&"), part])));
-  return { options: readOptions(rest, OPTIONS), headers, data: body };
+  return { options: new Arguments(rest, OPTIONS), headers, data: body };
 }
 
 async function dataOf(value: string, files: boolean, plain: boolean, io: ProgramIo): Promise<Buffer> {
@@ -117,8 +89,8 @@ const curl: ShellCommand = async (io) => {
     } catch (error) {
       if (io.signal.aborted) return 130;
       if (!(error instanceof WebError)) throw error;
-      if (!options.has("--silent") || options.has("--show-error")) io.stderr.write(`curl: (${error.code}) ${error.message}\n`);
-      if (options.has("--write-out")) io.stdout.write(written(options.value("--write-out")!, 0, 0, 0));
+      if (!options.has("silent") || options.has("show-error")) io.stderr.write(`curl: (${error.code}) ${error.message}\n`);
+      if (options.has("write-out")) io.stdout.write(written(options.value("write-out")!, 0, 0, 0));
       code = error.code;
     }
   }
@@ -134,23 +106,23 @@ function urlOf(text: string): URL {
 
 async function transfer(address: string, { options, headers, data }: Given, io: ProgramIo): Promise<number> {
   const started = Date.now();
-  const target = options.has("--remote-name") ? (address.split(/[?#]/)[0]!.split("/").at(-1) ?? "") : options.value("--output");
+  const target = options.has("remote-name") ? (address.split(/[?#]/)[0]!.split("/").at(-1) ?? "") : options.value("output");
   const release = await releaseAt(address);
   if (release !== undefined) {
     if (target === undefined && io.stdout.isTerminal) throw new WebError(23, 'binary output can mess up your terminal; use "--output FILE"');
     give(release, target, io);
-    if (options.has("--write-out")) io.stdout.write(written(options.value("--write-out")!, 200, release.length, Date.now() - started));
+    if (options.has("write-out")) io.stdout.write(written(options.value("write-out")!, 200, release.length, Date.now() - started));
     return 0;
   }
-  const file = (name: "--cacert" | "--cert" | "--key", otherwise?: string): string => {
+  const file = (name: "cacert" | "cert" | "key", otherwise?: string): string => {
     const path = options.value(name) ?? otherwise;
     return path === undefined ? "" : io.path(path);
   };
-  const user = options.value("--user");
-  const method = options.value("--request") ?? (options.has("--head") ? "HEAD" : data !== undefined && !options.has("--get") ? "POST" : "GET");
-  const form = data !== undefined && !options.has("--get") && !headers.some(([name]) => name.toLowerCase() === "content-type");
+  const user = options.value("user");
+  const method = options.value("request") ?? (options.has("head") ? "HEAD" : data !== undefined && !options.has("get") ? "POST" : "GET");
+  const form = data !== undefined && !options.has("get") && !headers.some(([name]) => name.toLowerCase() === "content-type");
   let url = urlOf(address);
-  if (options.has("--get") && data !== undefined) url.search = `${url.search === "" ? "?" : `${url.search}&`}${data.toString()}`;
+  if (options.has("get") && data !== undefined) url.search = `${url.search === "" ? "?" : `${url.search}&`}${data.toString()}`;
   for (let hop = 0; ; hop++) {
     const answer = await send(
       {
@@ -161,32 +133,32 @@ async function transfer(address: string, { options, headers, data }: Given, io: 
           ...(user === undefined ? [] : [["authorization", `Basic ${Buffer.from(user).toString("base64")}`] as const]),
           ...headers,
         ],
-        body: options.has("--get") ? undefined : data,
-        ca: file("--cacert", trustedAuthorities(io)),
-        cert: file("--cert"),
-        key: file("--key"),
-        insecure: options.has("--insecure"),
-        timeoutMs: Number(options.value("--max-time") ?? options.value("--connect-timeout") ?? 0) * 1000,
+        body: options.has("get") ? undefined : data,
+        ca: file("cacert", trustedAuthorities(io)),
+        cert: file("cert"),
+        key: file("key"),
+        insecure: options.has("insecure"),
+        timeoutMs: Number(options.value("max-time") ?? options.value("connect-timeout") ?? 0) * 1000,
         signal: io.signal,
       },
       io.addressBook,
     );
     const status = answer.statusCode ?? 0;
     const next = answer.headers.location;
-    if (options.has("--verbose")) tellVerbosely(url, method, answer, io);
-    if (next !== undefined && status >= 300 && status < 400 && options.has("--location")) {
+    if (options.has("verbose")) tellVerbosely(url, method, answer, io);
+    if (next !== undefined && status >= 300 && status < 400 && options.has("location")) {
       answer.resume();
       if (hop >= REDIRECTS_MAX) throw new WebError(47, `Maximum (${REDIRECTS_MAX}) redirects followed`);
       url = new URL(next, url);
       continue;
     }
-    if (options.has("--fail") && status >= 400) {
+    if (options.has("fail") && status >= 400) {
       answer.resume();
       throw new WebError(22, `The requested URL returned error: ${status}`);
     }
-    const head = options.has("--include") || options.has("--head") ? headOf(answer) : "";
+    const head = options.has("include") || options.has("head") ? headOf(answer) : "";
     const size = await receive(answer, head, target, io);
-    if (options.has("--write-out")) io.stdout.write(written(options.value("--write-out")!, status, size, Date.now() - started));
+    if (options.has("write-out")) io.stdout.write(written(options.value("write-out")!, status, size, Date.now() - started));
     return 0;
   }
 }
@@ -263,22 +235,13 @@ function written(text: string, status: number, size: number, ms: number): string
     .replace(/\\t/g, "\t");
 }
 
-const WGET = {
-  valued: {
-    "--output-document": ["-O"],
-    "--directory-prefix": ["-P"],
-    "--timeout": ["-T"],
-    "--tries": ["-t"],
-    "--ca-certificate": [],
-    "--certificate": [],
-    "--private-key": [],
-  },
-  plain: { "--quiet": ["-q"], "--show-progress": [], "--https-only": [], "--timestamping": ["-N"], "--no-check-certificate": [], "--no-verbose": ["-nv"] },
-} as const;
+const WGET =
+  "output-document,O: directory-prefix,P: timeout,T: tries,t: ca-certificate: certificate: private-key: quiet,q show-progress https-only " +
+  "timestamping,N no-check-certificate no-verbose n:";
 
 /** wget says the same to curl. */
 const wget: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, WGET);
+  const options = new Arguments(io.argv, WGET);
   if (options.unknown !== undefined || options.incomplete !== undefined || options.words.length === 0) {
     io.stderr.write(
       options.words.length === 0
@@ -287,14 +250,13 @@ const wget: ShellCommand = async (io, shell) => {
     );
     return 2;
   }
-  const passed = { "--cacert": "--ca-certificate", "--cert": "--certificate", "--key": "--private-key", "--max-time": "--timeout" } as const;
+  const passed = { "--cacert": "ca-certificate", "--cert": "certificate", "--key": "private-key", "--max-time": "timeout" } as const;
   for (const url of options.words) {
-    const name =
-      options.value("--output-document") ?? `${options.value("--directory-prefix") ?? "."}/${url.split(/[?#]/)[0]!.split("/").at(-1) || "index.html"}`;
+    const name = options.value("output-document") ?? `${options.value("directory-prefix") ?? "."}/${url.split(/[?#]/)[0]!.split("/").at(-1) || "index.html"}`;
     const flags = Object.entries(passed).flatMap(([ours, theirs]) => (options.value(theirs) === undefined ? [] : [ours, options.value(theirs)!]));
-    const code = await curl({ ...io, argv: ["-sSfL", ...(options.has("--no-check-certificate") ? ["-k"] : []), ...flags, "-o", name, url] }, shell);
+    const code = await curl({ ...io, argv: ["-sSfL", ...(options.has("no-check-certificate") ? ["-k"] : []), ...flags, "-o", name, url] }, shell);
     if (code !== 0) return code === 22 ? 8 : 4;
-    if (!options.has("--quiet")) io.stderr.write(`‘${name.replace(/^\.\//, "")}’ saved\n`);
+    if (!options.has("quiet")) io.stderr.write(`‘${name.replace(/^\.\//, "")}’ saved\n`);
   }
   return 0;
 };

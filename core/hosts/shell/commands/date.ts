@@ -5,19 +5,15 @@ import { type Read, readDate } from "../../../programs/dates/read.ts";
 import { zoneOf } from "../../../programs/dates/zones.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { misuse } from "./misuse.ts";
-import { readOptions } from "./options.ts";
 import { statSync } from "../../../ground/platform/rights/fs.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
 /** @returns undefined where it is no date */
 export function timeOf(words: string, now: Date): Date | undefined {
   return readDate(words, now)?.at;
 }
 
-const OPTIONS = {
-  valued: { "--date": ["-d"], "--reference": ["-r"], "--set": ["-s"], "--iso-8601": [], "--rfc-3339": [] },
-  plain: { "--utc": ["-u", "--universal", "--uct"], "--rfc-email": ["-R", "--rfc-2822", "--rfc-822"] },
-} as const;
+const OPTIONS = "date,d: reference,r: set,s: iso-8601: rfc-3339: utc,u,universal,uct rfc-email,R,rfc-2822,rfc-822";
 
 /** In the order in which they are told to who asks for another one. */
 const ISO = { hours: "%FT%H%:z", minutes: "%FT%R%:z", date: "%F", seconds: "%FT%T%:z", ns: "%FT%T,%N%:z" } as const;
@@ -44,8 +40,8 @@ const date: ShellCommand = (io) => {
     return Promise.resolve(1);
   };
   const usage = "Try 'date --help' for more information.";
-  const options = readOptions(spelt(io.argv), OPTIONS);
-  const misused = misuse("date", options);
+  const options = new Arguments(spelt(io.argv), OPTIONS);
+  const misused = options.misuse("date");
   if (misused !== undefined) {
     io.stderr.write(misused);
     return Promise.resolve(1);
@@ -53,21 +49,21 @@ const date: ShellCommand = (io) => {
   const formats: string[] = options.words.filter((word) => word.startsWith("+")).map((word) => word.slice(1));
   const extra = options.words.find((word, at) => !word.startsWith("+") || at > 0);
   if (extra !== undefined && options.words.length > 1) return refuse(`extra operand ‘${extra}’\n${usage}`);
-  const [given, file] = [options.value("--date"), options.value("--reference")];
+  const [given, file] = [options.value("date"), options.value("reference")];
   if (given !== undefined && file !== undefined) return refuse(`the options to specify dates for printing are mutually exclusive\n${usage}`);
-  for (const [option, known] of [["--iso-8601", ISO] as const, ["--rfc-3339", RFC_3339] as const]) {
+  for (const [option, known] of [["iso-8601", ISO] as const, ["rfc-3339", RFC_3339] as const]) {
     const precision = options.value(option);
     if (precision === undefined) continue;
     const name = Object.keys(known).find((one) => precision !== "" && one.startsWith(precision));
     if (name === undefined) {
       const valid = Object.keys(known).map((one) => `  - ‘${one}’\n`);
-      return refuse(`invalid argument ‘${precision}’ for ‘${option}’\nValid arguments are:\n${valid.join("")}${usage}`);
+      return refuse(`invalid argument ‘${precision}’ for ‘--${option}’\nValid arguments are:\n${valid.join("")}${usage}`);
     }
     formats.push(known[name as keyof typeof known]);
   }
-  if (options.has("--rfc-email")) formats.push("%a, %d %b %Y %T %z");
+  if (options.has("rfc-email")) formats.push("%a, %d %b %Y %T %z");
   if (formats.length > 1) return refuse("multiple output formats specified");
-  const zone = zoneOf(options.has("--utc") ? undefined : io.env["TZ"]);
+  const zone = zoneOf(options.has("utc") ? undefined : io.env["TZ"]);
   let read: Read | undefined;
   if (file !== undefined) {
     try {
@@ -77,11 +73,11 @@ const date: ShellCommand = (io) => {
       return refuse(`${file}: ${fileError(error)}`);
     }
   } else {
-    const words = given ?? options.value("--set");
+    const words = given ?? options.value("set");
     read = words === undefined ? now() : readDate(words, new Date(), zone);
     if (read === undefined) return refuse(`invalid date ‘${words!}’`);
   }
-  const sets = options.has("--set") || extra !== undefined;
+  const sets = options.has("set") || extra !== undefined;
   if (sets) io.stderr.write("date: cannot set date: Operation not permitted\n");
   io.stdout.write(`${formatted(formats[0] ?? "%a %b %e %H:%M:%S %Z %Y", read.at, zone, read.nanos)}\n`);
   return Promise.resolve(sets ? 1 : 0);

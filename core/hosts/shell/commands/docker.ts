@@ -5,8 +5,8 @@ import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { execInContainer } from "./container-exec.ts";
 import { writeLog } from "./container-log.ts";
 import { age } from "./crictl-tables.ts";
-import { type Options, type OptionTable, readOptions } from "./options.ts";
 import { terminalOf } from "./streams.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
 const SHORT = 12;
 const COMMAND_WIDTH = 20;
@@ -14,10 +14,10 @@ const COMMAND_WIDTH = 20;
 class DockerError extends Error {}
 
 interface Verb {
-  readonly options: OptionTable;
+  readonly options: string;
   /** its options end before so many words */
   readonly wordsBeforeRest?: number;
-  run(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, options: Options): number | Promise<number>;
+  run(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, options: Arguments): number | Promise<number>;
 }
 
 const nameOf = ({ name, podName, podNamespace, podUid, attempt }: ContainerRow): string => `k8s_${name}_${podName}_${podNamespace}_${podUid}_${attempt}`;
@@ -48,11 +48,11 @@ function passes(container: ContainerRow, filter: string): boolean {
   throw new DockerError(`Error response from daemon: invalid filter '${key || filter}'`);
 }
 
-function ps(io: ProgramIo, desk: ContainerDesk, options: Options): number {
-  const filters = options.values("--filter");
-  const all = options.has("--all") || filters.some((filter) => filter.startsWith("status="));
+function ps(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
+  const filters = options.values("filter");
+  const all = options.has("all") || filters.some((filter) => filter.startsWith("status="));
   const rows = desk.containers().filter((one) => (all || one.state === "running") && filters.every((filter) => passes(one, filter)));
-  const whole = options.has("--no-trunc");
+  const whole = options.has("no-trunc");
   const cells = rows.map((one): Readonly<Record<string, string>> => {
     const command = commandOf(desk, one);
     return {
@@ -66,8 +66,8 @@ function ps(io: ProgramIo, desk: ContainerDesk, options: Options): number {
       Names: nameOf(one),
     };
   });
-  const format = options.value("--format");
-  if (options.has("--quiet")) io.stdout.write(cells.map(({ ID }) => `${ID!}\n`).join(""));
+  const format = options.value("format");
+  if (options.has("quiet")) io.stdout.write(cells.map(({ ID }) => `${ID!}\n`).join(""));
   else if (format === undefined) io.stdout.write(table(cells));
   else io.stdout.write(cells.map((cell) => `${formatted(format, cell)}\n`).join(""));
   return 0;
@@ -100,16 +100,16 @@ async function exec(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, [na
 
 const VERBS: Readonly<Record<string, Verb>> = {
   ps: {
-    options: { valued: { "--filter": ["-f"], "--format": [] }, plain: { "--all": ["-a"], "--quiet": ["-q"], "--no-trunc": [] } },
+    options: "filter,f: format: all,a quiet,q no-trunc",
     run: (io, _shell, desk, options) => ps(io, desk, options),
   },
   logs: {
-    options: { valued: { "--tail": ["-n"] }, plain: { "--follow": ["-f"], "--timestamps": ["-t"] } },
+    options: "tail,n: follow,f timestamps,t",
     run: (io, _shell, desk, { words, value, has }) =>
-      writeLog(io, desk, containerNamed(desk, words[0]), { tail: value("--tail"), timestamps: has("--timestamps"), follow: has("--follow") }),
+      writeLog(io, desk, containerNamed(desk, words[0]), { tail: value("tail"), timestamps: has("timestamps"), follow: has("follow") }),
   },
   exec: {
-    options: { valued: {}, plain: { "--interactive": ["-i"], "--tty": ["-t"] } },
+    options: "interactive,i tty,t",
     wordsBeforeRest: 1,
     run: (io, shell, desk, { words }) => exec(io, shell, desk, words),
   },
@@ -129,7 +129,7 @@ const docker: ShellCommand = async (io, shell) => {
     io.stderr.write(`docker: the lab has docker ps, logs and exec, not '${given}'\n`);
     return 1;
   }
-  const options = readOptions(rest, run.options, run.wordsBeforeRest);
+  const options = new Arguments(rest, run.options, run.wordsBeforeRest);
   const wrong = options.unknown ?? options.incomplete;
   if (wrong !== undefined) {
     io.stderr.write(`${options.unknown === undefined ? "flag needs an argument" : "unknown flag"}: ${wrong}\nSee 'docker ${verb} --help'.\n`);

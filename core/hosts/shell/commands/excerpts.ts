@@ -3,9 +3,9 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { pause } from "../../../ground/platform/pause.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { endlessDevice } from "./devices.ts";
-import { readOptions } from "./options.ts";
 import { piecesOf } from "./pieces.ts";
 import { quoted } from "./quoted.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
 const NEWLINE = 0x0a;
 const FOLLOW_MS = 200;
@@ -86,10 +86,7 @@ async function rest(io: ProgramIo, count: number, bytes: boolean): Promise<void>
   }
 }
 
-const ENDS = {
-  valued: { "--lines": ["-n"], "--bytes": ["-c"], "--sleep-interval": ["-s"], "--pid": [] },
-  plain: { "--quiet": ["-q", "--silent"], "--verbose": ["-v"], "--follow": ["-f"], "-F": ["--follow=name"], "--retry": [] },
-} as const;
+const ENDS = "lines,n: bytes,c: sleep-interval,s: pid: quiet,q,silent verbose,v retry";
 
 function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
   return async (io, shell) => {
@@ -100,19 +97,14 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
     // the old form: -5, and tail's +5
     const old = program === "tail" ? /^(?:-(?=\d)|(?=\+\d))(\+?\d+)$/ : /^-(\d+)$/;
     const argv = io.argv.map((word, at) => (/^-[ncs]$/.test(io.argv[at - 1] ?? "") ? word : word.replace(old, "--lines=$1")));
-    const options = readOptions(argv, ENDS);
-    const follows = program === "tail" && (options.has("--follow") || options.has("-F"));
-    if (options.unknown !== undefined || (program === "head" && (options.has("--follow") || options.has("-F"))))
-      return refuse(
-        `${options.unknown?.startsWith("--") === true ? `unrecognized option '${options.unknown}'` : `invalid option -- '${options.unknown?.[1] ?? "f"}'`}\nTry '${program} --help' for more information.`,
-      );
-    if (options.incomplete !== undefined)
-      return refuse(`option requires an argument -- '${options.incomplete.at(-1)!}'\nTry '${program} --help' for more information.`);
-    const bytes = options.value("--bytes");
-    const amount = amountOf(bytes ?? options.value("--lines") ?? "10");
-    if (amount === undefined) return refuse(`invalid number of ${bytes === undefined ? "lines" : "bytes"}: ‘${bytes ?? options.value("--lines")!}’`);
+    const options = new Arguments(argv, program === "tail" ? `${ENDS} follow,f,F::` : ENDS);
+    const follows = options.has("follow");
+    if (options.problem !== undefined) return refuse(`${options.problem}\nTry '${program} --help' for more information.`);
+    const bytes = options.value("bytes");
+    const amount = amountOf(bytes ?? options.value("lines") ?? "10");
+    if (amount === undefined) return refuse(`invalid number of ${bytes === undefined ? "lines" : "bytes"}: ‘${bytes ?? options.value("lines")!}’`);
     const files = options.words.length === 0 ? ["-"] : options.words;
-    const titled = options.has("--verbose") || (files.length > 1 && !options.has("--quiet"));
+    const titled = options.has("verbose") || (files.length > 1 && !options.has("quiet"));
     const seen = new Map<string, number>();
     let shown = "";
     let code = 0;
@@ -139,7 +131,7 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
       } catch (error) {
         const why = failure(error);
         code = refuse(why !== "Is a directory" ? `cannot open ${quoted(file)} for reading: ${why}` : `error reading ${quoted(file)}: ${why}`);
-        if (options.has("-F")) seen.set(file, 0);
+        if (options.has("F")) seen.set(file, 0);
       }
     }
     while (follows && seen.size > 0 && !io.signal.aborted) {

@@ -1,6 +1,6 @@
 /** expr: sums, comparisons and pieces of words, as old scripts ask for them. */
 import type { Commands, ShellCommand } from "./command.ts";
-import { Refusal } from "./getopt.ts";
+import { Refusal } from "../../../programs/text/getopt.ts";
 
 const INTEGER = /^-?\d+$/;
 const isTrue = (value: string): boolean => value !== "" && !/^-?0+$/.test(value);

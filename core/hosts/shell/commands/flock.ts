@@ -3,22 +3,10 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { fileKey, lock, locked, unlock } from "../file-locks.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { misuse } from "./misuse.ts";
-import { type Options, readOptions } from "./options.ts";
 import { closeSync, constants, openSync } from "../../../ground/platform/rights/fs.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: { "--timeout": ["-w", "--wait"], "--conflict-exit-code": ["-E"] },
-  plain: {
-    "--shared": ["-s"],
-    "--exclusive": ["-x", "-e"],
-    "--unlock": ["-u"],
-    "--nonblock": ["-n", "--nb", "--nonblocking"],
-    "--close": ["-o"],
-    "--no-fork": ["-F"],
-    "--verbose": [],
-  },
-} as const;
+const OPTIONS = "timeout,w,wait: conflict-exit-code,E: shared,s exclusive,x,e unlock,u nonblock,n,nb,nonblocking close,o no-fork,F verbose";
 
 /** Of sysexits.h. */
 const [USAGE, BAD_DATA, NO_INPUT] = [64, 65, 66];
@@ -33,8 +21,8 @@ class Refusal extends Error {
 }
 
 const flock: ShellCommand = async (io) => {
-  const options = readOptions(io.argv, OPTIONS, 1);
-  const misused = io.argv.length === 0 ? "flock: not enough arguments\nTry 'flock --help' for more information.\n" : misuse("flock", options);
+  const options = new Arguments(io.argv, OPTIONS, 1);
+  const misused = io.argv.length === 0 ? "flock: not enough arguments\nTry 'flock --help' for more information.\n" : options.misuse("flock");
   if (misused !== undefined) {
     io.stderr.write(misused);
     return USAGE;
@@ -55,10 +43,10 @@ function commandOf([, ...words]: readonly string[]): readonly string[] | undefin
   return ["sh", "-c", words[1]!];
 }
 
-async function run(options: Options, io: ProgramIo): Promise<number> {
+async function run(options: Arguments, io: ProgramIo): Promise<number> {
   const [name] = options.words;
-  const wait = options.value("--timeout");
-  const conflict = Number(options.value("--conflict-exit-code") ?? 1);
+  const wait = options.value("timeout");
+  const conflict = Number(options.value("conflict-exit-code") ?? 1);
   if (wait !== undefined && !/^(?:\d+\.?\d*|\.\d+)$/.test(wait)) throw new Refusal(`invalid timeout value: '${wait}'`, USAGE);
   if (!(conflict >= 0 && conflict <= 255)) throw new Refusal("exit code out of range (expected 0 to 255)", USAGE);
   if (name === undefined) throw new Refusal("requires file descriptor, file or directory", USAGE);
@@ -95,16 +83,16 @@ function opened(name: string, io: ProgramIo): number {
   }
 }
 
-async function take(key: string, owner: object, options: Options, io: ProgramIo): Promise<boolean> {
-  const tell = (text: string): void => void (options.has("--verbose") && io.stderr.write(`flock: ${text}\n`));
-  if (options.has("--unlock")) {
+async function take(key: string, owner: object, options: Arguments, io: ProgramIo): Promise<boolean> {
+  const tell = (text: string): void => void (options.has("verbose") && io.stderr.write(`flock: ${text}\n`));
+  if (options.has("unlock")) {
     unlock(key, owner);
     return true;
   }
-  const kind = options.has("--shared") ? "shared" : "exclusive";
+  const kind = options.has("shared") ? "shared" : "exclusive";
   if (lock(key, owner, kind)) return true;
-  const wait = options.value("--timeout");
-  if (options.has("--nonblock") || Number(wait) === 0) {
+  const wait = options.value("timeout");
+  if (options.has("nonblock") || Number(wait) === 0) {
     tell("failed to get lock");
     return false;
   }

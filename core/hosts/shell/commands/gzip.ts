@@ -6,8 +6,6 @@ import { begun, GzipError, headerOf, isPacked, packed, TRAILER_BYTES, unpacked }
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { fileInput, isInput } from "./file-input.ts";
-import { misuse } from "./misuse.ts";
-import { type Options, readOptions } from "./options.ts";
 import { unfollowed } from "./unfollowed.ts";
 import {
   chmodSync,
@@ -20,28 +18,11 @@ import {
   statSync,
   utimesSync,
 } from "../../../ground/platform/rights/fs.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const LEVELS = ["-1", "-2", "-3", "-4", "-5", "-6", "-7", "-8", "-9"] as const;
-
-const OPTIONS = {
-  valued: { "--suffix": ["-S"] },
-  plain: {
-    "--stdout": ["-c", "--to-stdout"],
-    "--decompress": ["-d", "--uncompress"],
-    "--force": ["-f"],
-    "--keep": ["-k"],
-    "--list": ["-l"],
-    "--no-name": ["-n"],
-    "--name": ["-N"],
-    "--quiet": ["-q"],
-    "--recursive": ["-r"],
-    "--rsyncable": [],
-    "--synchronous": [],
-    "--test": ["-t"],
-    "--verbose": ["-v"],
-    ...{ "-1": ["--fast"], "-2": [], "-3": [], "-4": [], "-5": [], "-6": [], "-7": [], "-8": [], "-9": ["--best"] },
-  },
-} as const;
+const OPTIONS =
+  "suffix,S: stdout,c,to-stdout decompress,d,uncompress force,f keep,k list,l no-name,n name,N quiet,q recursive,r rsyncable synchronous test,t " +
+  "verbose,v 1,fast 2 3 4 5 6 7 8 9,best";
 
 /** How the endings of packed files are read. */
 const KNOWN_ENDING = /(?:\.gz|-gz|\.z|-z|_z)$/i;
@@ -77,12 +58,12 @@ class Gzip {
 
   constructor(
     private readonly io: ProgramIo,
-    private readonly options: Options,
+    private readonly options: Arguments,
   ) {
-    const reads = options.has("--test") || options.has("--list");
-    this.unpacks = reads || options.has("--decompress");
-    this.streams = reads || options.has("--stdout");
-    this.suffix = options.value("--suffix") ?? ".gz";
+    const reads = options.has("test") || options.has("list");
+    this.unpacks = reads || options.has("decompress");
+    this.streams = reads || options.has("stdout");
+    this.suffix = options.value("suffix") ?? ".gz";
   }
 
   async run(): Promise<number> {
@@ -100,11 +81,11 @@ class Gzip {
   }
   /** Something was left as it is. */
   private warn(text: string): void {
-    if (!this.options.has("--quiet")) this.io.stderr.write(`gzip: ${text}\n`);
+    if (!this.options.has("quiet")) this.io.stderr.write(`gzip: ${text}\n`);
     this.code ||= 2;
   }
   private tell(text: string): void {
-    if (this.options.has("--verbose")) this.io.stderr.write(text);
+    if (this.options.has("verbose")) this.io.stderr.write(text);
   }
 
   private async one(given: string): Promise<void> {
@@ -112,7 +93,7 @@ class Gzip {
     let name = given;
     try {
       if (isInput(name)) return await this.stream(name, undefined);
-      const follows = options.has("--force") || this.streams;
+      const follows = options.has("force") || this.streams;
       const look = (): Stats | undefined =>
         follows ? statSync(io.path(name), { throwIfNoEntry: false }) : lstatSync(unfollowed(io, name), { throwIfNoEntry: false });
       // `gunzip f` means f.gz where there is no f
@@ -120,7 +101,7 @@ class Gzip {
       const stats = look();
       if (stats === undefined) this.fail(`${name}: No such file or directory`);
       else if (stats.isDirectory()) {
-        if (!options.has("--recursive")) this.warn(`${name} is a directory -- ignored`);
+        if (!options.has("recursive")) this.warn(`${name} is a directory -- ignored`);
         else for (const child of readdirSync(io.path(name)).sort()) await this.one(posix.join(name, child));
       } else if (stats.isSymbolicLink()) this.fail(`${name}: Too many levels of symbolic links`);
       else if (this.streams) await this.stream(name, stats);
@@ -147,9 +128,9 @@ class Gzip {
       if (unpacks && sizes.packed === 0) sizes.frame += headerOf(piece).length;
       sizes[unpacks ? "packed" : "plain"] += piece.length;
     });
-    const level = LEVELS.findLast((one) => options.has(one)) ?? "-6";
-    const header = stats === undefined || options.has("--no-name") ? undefined : { name: posix.basename(name), at: Math.floor(stats.mtimeMs / 1000) };
-    const made = unpacks ? unpacked(source) : packed(source, Number(level.slice(1)), header);
+    const level = options.last(..."123456789") ?? "6";
+    const header = stats === undefined || options.has("no-name") ? undefined : { name: posix.basename(name), at: Math.floor(stats.mtimeMs / 1000) };
+    const made = unpacks ? unpacked(source) : packed(source, Number(level), header);
     const output = counted(made, (piece) => {
       if (!unpacks && sizes.packed === 0) sizes.frame += headerOf(piece).length;
       sizes[unpacks ? "plain" : "packed"] += piece.length;
@@ -160,7 +141,7 @@ class Gzip {
   /** Packed bytes are nothing to read or to type. */
   private isForTerminal(name: string): boolean {
     const { io, unpacks } = this;
-    const found = !this.options.has("--force") && (unpacks ? isInput(name) && io.stdinIsTerminal : io.stdout.isTerminal);
+    const found = !this.options.has("force") && (unpacks ? isInput(name) && io.stdinIsTerminal : io.stdout.isTerminal);
     if (found)
       this.fail(
         `compressed data not ${unpacks ? "read from" : "written to"} a terminal. Use -f to force ${unpacks ? "de" : ""}compression.\nFor help, type: gzip -h`,
@@ -170,9 +151,9 @@ class Gzip {
 
   private async stream(name: string, stats: Stats | undefined): Promise<void> {
     const { io, options } = this;
-    const keeps = options.has("--test") || options.has("--list");
+    const keeps = options.has("test") || options.has("list");
     if (this.isForTerminal(name)) return;
-    if (this.unpacks && options.has("--force") && !keeps) {
+    if (this.unpacks && options.has("force") && !keeps) {
       const { start, all } = await begun(fileInput(io, name));
       if (!isPacked(start)) return this.write(all);
     }
@@ -184,7 +165,7 @@ class Gzip {
       return;
     }
     for await (const _ of output) if (io.signal.aborted) return;
-    if (!options.has("--list")) return this.tell(`${name}:\t OK\n`);
+    if (!options.has("list")) return this.tell(`${name}:\t OK\n`);
     if (this.rows === 0) io.stdout.write("         compressed        uncompressed  ratio uncompressed_name\n");
     this.row(sizes, isInput(name) ? "stdout" : (this.plainName(name) ?? name));
     this.total.packed += sizes.packed;
@@ -208,18 +189,18 @@ class Gzip {
   private async inPlace(name: string, stats: Stats): Promise<void> {
     const { io, options } = this;
     const links = stats.nlink - 1;
-    if (links > 0 && !options.has("--force")) return this.warn(`${name} has ${links} other link${links === 1 ? "" : "s"} -- file ignored`);
+    if (links > 0 && !options.has("force")) return this.warn(`${name} has ${links} other link${links === 1 ? "" : "s"} -- file ignored`);
     const plain = this.plainName(name);
     const target = this.unpacks ? plain : name + this.suffix;
-    if (target === undefined) return options.has("--recursive") ? undefined : this.warn(`${name}: unknown suffix -- ignored`);
+    if (target === undefined) return options.has("recursive") ? undefined : this.warn(`${name}: unknown suffix -- ignored`);
     if (!this.unpacks && plain !== undefined) {
       const ending = name.endsWith(this.suffix) ? this.suffix : posix.extname(name);
-      if (options.has("--verbose") || !(options.has("--recursive") || options.has("--quiet")))
+      if (options.has("verbose") || !(options.has("recursive") || options.has("quiet")))
         io.stderr.write(`gzip: ${name} already has ${ending} suffix -- unchanged\n`);
       return;
     }
     const to = io.path(target);
-    if (!options.has("--force") && lstatSync(to, { throwIfNoEntry: false }) !== undefined && !(await this.mayReplace(target))) return;
+    if (!options.has("force") && lstatSync(to, { throwIfNoEntry: false }) !== undefined && !(await this.mayReplace(target))) return;
     const { output, sizes } = this.worked(name, stats);
     try {
       await pipeline(output, createWriteStream(to, { mode: 0o600 }), { signal: io.signal });
@@ -230,8 +211,8 @@ class Gzip {
     keepOwner(to, stats);
     chmodSync(to, stats.mode & 0o7777);
     utimesSync(to, stats.atime, stats.mtime);
-    if (!options.has("--keep")) rmSync(unfollowed(io, name));
-    this.tell(`${name}:\t${ratio(sizes)} -- ${options.has("--keep") ? "created" : "replaced with"} ${target}\n`);
+    if (!options.has("keep")) rmSync(unfollowed(io, name));
+    this.tell(`${name}:\t${ratio(sizes)} -- ${options.has("keep") ? "created" : "replaced with"} ${target}\n`);
   }
 
   private async mayReplace(target: string): Promise<boolean> {
@@ -253,8 +234,8 @@ class Gzip {
 /** @param first options that the name stands for */
 function gzip(...first: readonly string[]): ShellCommand {
   return async (io) => {
-    const options = readOptions([...first, ...io.argv], OPTIONS);
-    const wrong = misuse("gzip", options);
+    const options = new Arguments([...first, ...io.argv], OPTIONS);
+    const wrong = options.misuse("gzip");
     if (wrong === undefined) return new Gzip(io, options).run();
     io.stderr.write(wrong.replace("Try 'gzip --help'", "Try `gzip --help'"));
     return 1;

@@ -2,18 +2,18 @@
 import { arch } from "node:os";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { type OptionTable, readOptions } from "./options.ts";
 import { RELEASE } from "./resources.ts";
 import { unitTime } from "./unit-status.ts";
 import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
 type Verb = (io: ProgramIo, shell: ShellControl, words: readonly string[]) => number;
 
 /** @param otherwise what it does when it is told nothing */
 const manager =
-  (name: string, table: OptionTable, otherwise: string, verbs: Readonly<Record<string, Verb>>): ShellCommand =>
+  (name: string, table: string, otherwise: string, verbs: Readonly<Record<string, Verb>>): ShellCommand =>
   (io, shell) => {
-    const options = readOptions(io.argv, table);
+    const options = new Arguments(io.argv, table);
     const [verb = otherwise, ...words] = options.words;
     const run = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
     if (options.unknown === undefined && run !== undefined) return Promise.resolve(run(io, shell, words));
@@ -44,7 +44,7 @@ const nameOrRefusal: Verb = (io, shell, [name]) => {
   return 1;
 };
 
-const hostnamectl = manager("hostnamectl", { valued: {}, plain: { "--static": [], "--no-ask-password": [] } }, "status", {
+const hostnamectl = manager("hostnamectl", "static no-ask-password", "status", {
   status: (io, shell) =>
     io.argv.includes("--static")
       ? nameOrRefusal(io, shell, [])
@@ -69,7 +69,7 @@ const unsettable =
     return 1;
   };
 
-const timedatectl = manager("timedatectl", { valued: {}, plain: { "--no-pager": [], "--no-ask-password": [], "--adjust-system-clock": [] } }, "status", {
+const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-system-clock", "status", {
   status: (io, shell) => {
     const now = unitTime(Date.now());
     return table(io, [

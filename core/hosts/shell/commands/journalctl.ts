@@ -1,35 +1,12 @@
 /** journalctl over a host's journal: by unit, the last lines, since a time, and following. */
 import type { JournalLine } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { readOptions } from "./options.ts";
 import { journalText, journalTag } from "./unit-status.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: {
-    "--unit": ["-u"],
-    "--lines": ["-n"],
-    "--since": ["-S"],
-    "--until": ["-U"],
-    "--output": ["-o"],
-    "--grep": ["-g"],
-    "--priority": ["-p"],
-    "--identifier": ["-t"],
-  },
-  plain: {
-    "--follow": ["-f"],
-    "--no-pager": [],
-    "--reverse": ["-r"],
-    "--pager-end": ["-e"],
-    "--catalog": ["-x"],
-    "--boot": ["-b"],
-    "--full": ["-l"],
-    "--all": ["-a"],
-    "--quiet": ["-q"],
-    "--no-tail": [],
-    "--no-hostname": [],
-    "--utc": [],
-  },
-} as const;
+const OPTIONS =
+  "unit,u: lines,n: since,S: until,U: output,o: grep,g: priority,p: identifier,t: follow,f no-pager reverse,r pager-end,e catalog,x boot,b full,l " +
+  "all,a quiet,q no-tail no-hostname utc";
 
 const LEVELS = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
 /** What a program writes is told at the level "info", whatever it says itself; only systemd's own words have others. */
@@ -80,34 +57,34 @@ const FORMS: Readonly<Record<string, (line: JournalLine, host: string) => string
 const TAIL = 10;
 
 const journalctl: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, OPTIONS);
+  const options = new Arguments(io.argv, OPTIONS);
   const wrong = options.unknown ?? options.incomplete;
   if (wrong !== undefined) {
     io.stderr.write(`journalctl: ${options.unknown === undefined ? `option '${wrong}' requires an argument` : `unrecognized option '${wrong}'`}\n`);
     return 1;
   }
   const now = Date.now();
-  const since = timeOf(options.value("--since"), now);
-  const until = timeOf(options.value("--until"), now);
+  const since = timeOf(options.value("since"), now);
+  const until = timeOf(options.value("until"), now);
   if (since === null || until === null) {
-    io.stderr.write(`Failed to parse timestamp: ${options.value(since === null ? "--since" : "--until")}\n`);
+    io.stderr.write(`Failed to parse timestamp: ${options.value(since === null ? "since" : "until")}\n`);
     return 1;
   }
-  const priority = options.value("--priority") ?? "debug";
+  const priority = options.value("priority") ?? "debug";
   const levels = levelsOf(priority);
   if (levels === undefined) {
     io.stderr.write(`Unknown log level ${priority}\n`);
     return 1;
   }
-  const form = FORMS[options.value("--output") ?? "short"];
+  const form = FORMS[options.value("output") ?? "short"];
   if (form === undefined) {
     io.stderr.write(`lab: of journalctl's forms there are ${Object.keys(FORMS).join(", ")}\n`);
     return 1;
   }
-  const units = options.values("--unit").map((unit) => (unit.includes(".") ? unit : `${unit}.service`));
-  const tags = options.values("--identifier");
-  const follow = options.has("--follow");
-  const pattern = options.value("--grep");
+  const units = options.values("unit").map((unit) => (unit.includes(".") ? unit : `${unit}.service`));
+  const tags = options.values("identifier");
+  const follow = options.has("follow");
+  const pattern = options.value("grep");
   const matches = (line: JournalLine): boolean =>
     (units.length === 0 || units.includes(line.unit)) &&
     (tags.length === 0 || tags.includes(journalTag(line))) &&
@@ -124,10 +101,10 @@ const journalctl: ShellCommand = async (io, shell) => {
     let lines = (await shell.host.journal.read(units.length === 1 ? units[0] : undefined)).filter(
       (line) => matches(line) && (since === undefined || line.at >= since) && (until === undefined || line.at <= until),
     );
-    const count = options.value("--lines") ?? (follow ? String(TAIL) : options.has("--pager-end") ? "1000" : undefined);
+    const count = options.value("lines") ?? (follow ? String(TAIL) : options.has("pager-end") ? "1000" : undefined);
     if (count !== undefined && count !== "all") lines = Number(count) === 0 ? [] : lines.slice(-Number(count));
-    if (options.has("--reverse")) lines.reverse();
-    if (lines.length === 0 && !follow && !options.has("--quiet")) io.stdout.write("-- No entries --\n");
+    if (options.has("reverse")) lines.reverse();
+    if (lines.length === 0 && !follow && !options.has("quiet")) io.stdout.write("-- No entries --\n");
     io.stdout.write(lines.map(format).join(""));
     if (!follow) return 0;
     const seen = new Set(lines);

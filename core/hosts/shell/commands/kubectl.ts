@@ -8,17 +8,14 @@ import { ContainerError } from "../containers.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { containerOf, execInContainer } from "./container-exec.ts";
-import { readOptions } from "./options.ts";
 import { terminalOf } from "./streams.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: { "--namespace": ["-n"], "--container": ["-c"], "--kubeconfig": [], "--context": [], "--pod-running-timeout": [] },
-  plain: { "--stdin": ["-i"], "--tty": ["-t"], "--quiet": ["-q"] },
-} as const;
+const OPTIONS = "namespace,n: container,c: kubeconfig: context: pod-running-timeout: stdin,i tty,t quiet,q";
 
 const kubectl: ShellCommand = (io, shell) => {
   const rest = io.argv;
-  const options = readOptions(rest, OPTIONS, 3);
+  const options = new Arguments(rest, OPTIONS, 3);
   const [verb, pod, ...words] = options.words;
   const run = shell.world.programs["kubectl"];
   if (verb !== "exec") {
@@ -42,14 +39,14 @@ const kubectl: ShellCommand = (io, shell) => {
   }
   const host = podHost(pod, shell.world);
   if (host === undefined && run !== undefined) return run(io);
-  if (host === undefined || (options.value("--namespace") ?? "default") !== "kube-system") {
+  if (host === undefined || (options.value("namespace") ?? "default") !== "kube-system") {
     io.stderr.write(`Error from server (NotFound): pods "${pod}" not found\n`);
     return Promise.resolve(1);
   }
   if (!rest.includes("--")) {
     io.stderr.write("kubectl exec [POD] [COMMAND] is DEPRECATED and will be removed in a future version. Use kubectl exec [POD] -- [COMMAND] instead.\n");
   }
-  if (host.containers !== undefined) return execInPod(io, shell, host, pod.replace(/^pods?\//, ""), options.value("--container"), command);
+  if (host.containers !== undefined) return execInPod(io, shell, host, pod.replace(/^pods?\//, ""), options.value("container"), command);
   return shell.runOn(host, command.map(quote).join(" "), terminalOf(io), io.signal);
 };
 

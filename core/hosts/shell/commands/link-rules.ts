@@ -5,7 +5,7 @@
 import type { LinkFaultKind } from "../../../lab/contract/link-faults/index.ts";
 import type { FaultDesk } from "../world.ts";
 import type { ShellControl } from "./command.ts";
-import { Refusal } from "./getopt.ts";
+import { Refusal } from "../../../programs/text/getopt.ts";
 
 export interface LinkRule {
   readonly number: number;

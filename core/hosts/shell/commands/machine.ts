@@ -2,6 +2,7 @@
 import { quote } from "../language/quote.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { availableParallelism, loadavg, uptime as upFor } from "node:os";
+import { type Tool, tool } from "./tool.ts";
 
 const say =
   (make: (shell: Parameters<ShellCommand>[1]) => string): ShellCommand =>
@@ -53,22 +54,10 @@ const uptime: ShellCommand = (io) => {
   return Promise.resolve(0);
 };
 
-const env: ShellCommand = async (io) => {
-  const words = [...io.argv];
-  const away: string[] = [];
-  let bare = false;
-  while (words[0]?.startsWith("-") === true) {
-    const flag = words.shift()!;
-    const name = /^(?:-u|--unset=)(.+)$/.exec(flag)?.[1];
-    if (flag === "--") break;
-    if (flag === "-i" || flag === "-" || flag === "--ignore-environment") bare = true;
-    else if (name !== undefined || flag === "-u" || flag === "--unset") away.push(name ?? words.shift() ?? "");
-    else {
-      io.stderr.write(`env: invalid option -- '${flag.replace(/^-+/, "")}'\nTry 'env --help' for more information.\n`);
-      return 125;
-    }
-  }
-  if (bare) away.push(...Object.keys(io.env));
+async function env(call: Tool): Promise<number> {
+  const { io } = call;
+  const words = call.words.slice(call.words[0] === "-" ? 1 : 0);
+  const away = call.has("i") || call.words[0] === "-" ? Object.keys(io.env) : call.values("u");
   const set: Record<string, string> = {};
   while (/^[^=]+=/.test(words[0] ?? "")) {
     const [, name, value] = /^([^=]+)=(.*)$/s.exec(words.shift()!)!;
@@ -80,8 +69,8 @@ const env: ShellCommand = async (io) => {
     return 0;
   }
   const kept = Object.entries(io.env).filter((entry): entry is [string, string] => entry[1] !== undefined && !away.includes(entry[0]));
-  return io.spawn?.(words, { ...Object.fromEntries(kept), ...set }, { bare: true }) ?? Promise.resolve(127);
-};
+  return io.spawn?.(words, { ...Object.fromEntries(kept), ...set }, { bare: true }) ?? 127;
+}
 
 const printenv: ShellCommand = (io) => {
   const names = io.argv.filter((word) => !word.startsWith("-"));
@@ -98,7 +87,7 @@ export const commands: Commands = {
   sync: say(() => ""),
   clear: say(() => "\x1b[H\x1b[2J\x1b[3J"),
   history,
-  env,
+  env: tool("env", "+i,ignore-environment u,unset:", env, 125),
   nohup: starter([]),
   nice: starter(["-n"]),
   uptime,

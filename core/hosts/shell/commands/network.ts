@@ -3,7 +3,7 @@ import { connect } from "node:net";
 import type { ProcessRow } from "../world.ts";
 import { Accounts } from "../accounts.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { readOptions } from "./options.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
 /** Both ways must be open: the answer comes back along the other one. */
 function isCut(shell: ShellControl, to: string): boolean {
@@ -28,19 +28,19 @@ function knock(host: string, port: number, timeoutMs: number): Promise<Knock> {
   });
 }
 
-const PING = { valued: { "-c": [], "-i": [], "-W": [], "-w": [], "-s": [] }, plain: { "-n": [], "-q": [], "-4": [] } } as const;
+const PING = "c: i: W: w: s: n q 4";
 /** Nothing of a lab listens there. */
 const CLOSED_PORT = 7;
 
 const ping: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, PING);
+  const options = new Arguments(io.argv, PING);
   const name = options.words[0];
   const target = name === undefined ? undefined : name === "localhost" || name === "127.0.0.1" ? shell.host : shell.world.host(name);
   if (target === undefined) {
     io.stderr.write(name === undefined ? "ping: usage error: Destination address required\n" : `ping: ${name}: Name or service not known\n`);
     return name === undefined ? 1 : 2;
   }
-  const count = Number(options.value("-c") ?? Number.POSITIVE_INFINITY);
+  const count = Number(options.value("c") ?? Number.POSITIVE_INFINITY);
   const times: number[] = [];
   let unreachable = 0;
   const started = Date.now();
@@ -59,7 +59,7 @@ const ping: ShellCommand = async (io, shell) => {
     }
     if (sent >= count) break;
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, Number(options.value("-i") ?? 1) * 1000);
+      const timer = setTimeout(resolve, Number(options.value("i") ?? 1) * 1000);
       io.signal.addEventListener("abort", () => (clearTimeout(timer), resolve()), { once: true });
     });
   }
@@ -74,23 +74,23 @@ const ping: ShellCommand = async (io, shell) => {
   return times.length > 0 ? 0 : 1;
 };
 
-const NC = { valued: { "-w": [] }, plain: { "-z": [], "-v": [], "-n": [], "-t": [] } } as const;
+const NC = "w: z v n t";
 
 const nc: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, NC);
+  const options = new Arguments(io.argv, NC);
   const [host, port] = options.words;
   if (options.unknown !== undefined || host === undefined || !/^\d+$/.test(port ?? "")) {
     io.stderr.write("usage: nc [-vz] [-w timeout] destination port\n");
     return 1;
   }
   if (shell.world.host(host)?.off === true) {
-    if (options.has("-v")) io.stderr.write(`nc: connect to ${host} port ${port!} (tcp) failed: No route to host\n`);
+    if (options.has("v")) io.stderr.write(`nc: connect to ${host} port ${port!} (tcp) failed: No route to host\n`);
     return 1;
   }
   const place = io.addressBook.resolve({ host, port: Number(port) });
-  const answer = await knock(place.host, place.port, Number(options.value("-w") ?? 5) * 1000);
+  const answer = await knock(place.host, place.port, Number(options.value("w") ?? 5) * 1000);
   const open = answer?.open === true;
-  if (options.has("-v"))
+  if (options.has("v"))
     io.stderr.write(
       open
         ? `Connection to ${host} ${port!} port [tcp/*] succeeded!\n`

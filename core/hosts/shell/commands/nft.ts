@@ -1,6 +1,6 @@
 /** nft: `nft add rule inet filter input ip saddr m2 drop` is a cut of the lab's links. Tables and chains are there as soon as they are named. */
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { Refusal } from "./getopt.ts";
+import { Refusal } from "../../../programs/text/getopt.ts";
 import { addRule, dropped, type LinkRule, type Match, removeRules, rulesOf } from "./link-rules.ts";
 
 const FAMILIES: ReadonlySet<string> = new Set(["ip", "ip6", "inet", "arp", "bridge", "netdev"]);

@@ -2,7 +2,6 @@
 import { join, posix } from "node:path";
 import type { Commands, ShellCommand } from "./command.ts";
 import { patternOf } from "./find/file.ts";
-import { readOptions } from "./options.ts";
 import { isFolder, locate, type Place } from "./remote-place.ts";
 import {
   chmodSync,
@@ -19,49 +18,22 @@ import {
   utimesSync,
 } from "../../../ground/platform/rights/fs.ts";
 import { Accounts, type Database } from "../accounts.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: { "--rsh": ["-e"], "--exclude": [], "--include": [], "--bwlimit": [], "--timeout": [] },
-  plain: {
-    "--archive": ["-a"],
-    "--recursive": ["-r"],
-    "--links": ["-l"],
-    "--perms": ["-p"],
-    "--times": ["-t"],
-    "--group": ["-g"],
-    "--owner": ["-o"],
-    "--devices": ["-D"],
-    "--verbose": ["-v"],
-    "--quiet": ["-q"],
-    "--compress": ["-z"],
-    "--dry-run": ["-n"],
-    "--delete": [],
-    "--checksum": ["-c"],
-    "--update": ["-u"],
-    "--ignore-existing": [],
-    "--human-readable": ["-h"],
-    "--progress": [],
-    "--partial": [],
-    "-P": [],
-    "--stats": [],
-    "--sparse": ["-S"],
-    "--hard-links": ["-H"],
-    "--numeric-ids": [],
-    "--inplace": [],
-    "--whole-file": ["-W"],
-    "--mkpath": [],
-  },
-} as const;
+const OPTIONS =
+  "rsh,e: exclude: include: bwlimit: timeout: archive,a recursive,r links,l perms,p times,t group,g owner,o devices,D verbose,v quiet,q compress,z " +
+  "dry-run,n delete checksum,c update,u ignore-existing human-readable,h progress partial P stats sparse,S hard-links,H numeric-ids inplace " +
+  "whole-file,W mkpath";
 
 const VERSION = "3.2.7";
 
 const rsync: ShellCommand = (io, shell) => {
-  const options = readOptions(io.argv, OPTIONS);
+  const options = new Arguments(io.argv, OPTIONS);
   const fail = (code: number, why: string, text: string): Promise<number> => {
     io.stderr.write(`${text}\nrsync error: ${why} (code ${code}) [sender=${VERSION}]\n`);
     return Promise.resolve(code);
   };
-  const wrong = options.unknown ?? (options.has("--include") ? "--include" : undefined);
+  const wrong = options.unknown ?? (options.has("include") ? "--include" : undefined);
   if (wrong !== undefined) return fail(1, "syntax or usage error", `rsync: ${wrong}: unknown option`);
   if (options.words.length < 2)
     return fail(1, "syntax or usage error", "rsync: a source and a destination are needed: rsync [OPTION]... SRC [SRC]... [USER@]HOST:DEST");
@@ -74,15 +46,15 @@ const rsync: ShellCommand = (io, shell) => {
   const target = places.pop()!;
   if (target.remote && places.some((one) => one.remote)) return fail(1, "syntax or usage error", "The source and destination cannot both be remote.");
 
-  const archive = options.has("--archive");
-  const [recursive, links, times, perms] = (["--recursive", "--links", "--times", "--perms"] as const).map((name) => archive || options.has(name)) as [
+  const archive = options.has("archive");
+  const [recursive, links, times, perms] = (["recursive", "links", "times", "perms"] as const).map((name) => archive || options.has(name)) as [
     boolean,
     boolean,
     boolean,
     boolean,
   ];
-  const dry = options.has("--dry-run");
-  const excluded = options.values("--exclude").map((text) => ({
+  const dry = options.has("dry-run");
+  const excluded = options.values("exclude").map((text) => ({
     anchored: text.startsWith("/"),
     folders: text.endsWith("/"),
     whole: text.replace(/^\/|\/$/g, "").includes("/"),
@@ -96,16 +68,16 @@ const rsync: ShellCommand = (io, shell) => {
 
   const same = (from: string, own: Stats, to: string, there: Stats | undefined): boolean => {
     if (there === undefined || !there.isFile()) return false;
-    if (options.has("--ignore-existing") || (options.has("--update") && there.mtimeMs > own.mtimeMs)) return true;
+    if (options.has("ignore-existing") || (options.has("update") && there.mtimeMs > own.mtimeMs)) return true;
     if (there.size !== own.size) return false;
-    return options.has("--checksum") ? readFileSync(from).equals(readFileSync(to)) : Math.floor(there.mtimeMs / 1000) === Math.floor(own.mtimeMs / 1000);
+    return options.has("checksum") ? readFileSync(from).equals(readFileSync(to)) : Math.floor(there.mtimeMs / 1000) === Math.floor(own.mtimeMs / 1000);
   };
   // by their names: another host may number its users otherwise
   const [senders, receivers] = [new Accounts(places[0]!.host.files), new Accounts(target.host.files)];
   const give = (to: string, { uid, gid }: Stats): void => {
     const id = (database: Database, own: number, wanted: boolean): number =>
       archive || wanted ? (receivers.id(database, senders.name(database, own)) ?? own) : -1;
-    keepOwner(to, { uid: id("passwd", uid, options.has("--owner")), gid: id("group", gid, options.has("--group")) });
+    keepOwner(to, { uid: id("passwd", uid, options.has("owner")), gid: id("group", gid, options.has("group")) });
   };
   /** @param path below the target, as it is listed */
   const copy = (from: string, to: string, path: string): void => {
@@ -143,7 +115,7 @@ const rsync: ShellCommand = (io, shell) => {
   const copyInto = (from: string, to: string, path: string): void => {
     const below = (name: string): string => (path === "" ? name : `${path}/${name}`);
     const entries = readdirSync(from, { withFileTypes: true }).filter((one) => !isExcluded(below(one.name), one.isDirectory()));
-    if (options.has("--delete") && isFolder(to)) {
+    if (options.has("delete") && isFolder(to)) {
       for (const { name } of readdirSync(to, { withFileTypes: true }).filter(
         (one) => !entries.some(({ name: kept }) => kept === one.name) && !isExcluded(below(one.name), one.isDirectory()),
       )) {
@@ -157,7 +129,7 @@ const rsync: ShellCommand = (io, shell) => {
   const into = isFolder(target.real) || places.length > 1 || target.path.endsWith("/") || places.some((one) => isFolder(one.real));
   if (into && !isFolder(target.real)) {
     const parent = posix.dirname(target.real);
-    if (!isFolder(parent) && !options.has("--mkpath"))
+    if (!isFolder(parent) && !options.has("mkpath"))
       return fail(11, "error in file IO", `rsync: [Receiver] mkdir "${target.host.files.shown(target.real)}" failed: No such file or directory (2)`);
     lines.push(`created directory ${target.path.replace(/\/$/, "")}`);
     if (!dry) mkdirSync(target.real, { recursive: true });
@@ -176,11 +148,11 @@ const rsync: ShellCommand = (io, shell) => {
       copy(source.real, into ? join(target.real, name) : target.real, name);
     }
   }
-  if ((options.has("--verbose") || options.has("--progress") || options.has("-P")) && !options.has("--quiet")) {
+  if ((options.has("verbose") || options.has("progress") || options.has("P")) && !options.has("quiet")) {
     io.stdout.write(
       `sending incremental file list\n${lines.map((line) => `${line}\n`).join("")}\ntotal size is ${total.toLocaleString("en-US")}${dry ? " (DRY RUN)" : ""}\n`,
     );
-  } else if (!options.has("--quiet")) for (const line of lines.filter((one) => one.startsWith("skipping"))) io.stdout.write(`${line}\n`);
+  } else if (!options.has("quiet")) for (const line of lines.filter((one) => one.startsWith("skipping"))) io.stdout.write(`${line}\n`);
   if (partial) io.stderr.write(`rsync error: some files/attrs were not transferred (see previous errors) (code 23) [sender=${VERSION}]\n`);
   return Promise.resolve(partial ? 23 : 0);
 };

@@ -4,21 +4,21 @@ import { CalendarError, nextTime, parseCalendar } from "../../../ground/schedule
 import { formatSpan, parseSpan } from "../../../ground/schedule/time-span.ts";
 import { UnitError } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { readOptions } from "./options.ts";
 import { unitTime } from "./unit-status.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const LOGGER = { valued: { "--tag": ["-t"], "--priority": ["-p"] }, plain: { "--stderr": ["-s"], "--id": ["-i"] } } as const;
+const LOGGER = "tag,t: priority,p: stderr,s id,i";
 
 const logger: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, LOGGER);
+  const options = new Arguments(io.argv, LOGGER);
   if (options.unknown !== undefined) {
     io.stderr.write(`logger: unrecognized option '${options.unknown}'\n`);
     return 1;
   }
-  const tag = options.value("--tag") ?? "root";
+  const tag = options.value("tag") ?? "root";
   const add = (line: string): void => {
     shell.host.journal.add("syslog", 1000, line, tag);
-    if (options.has("--stderr")) io.stderr.write(`${tag}: ${line}\n`);
+    if (options.has("stderr")) io.stderr.write(`${tag}: ${line}\n`);
   };
   if (options.words.length > 0) {
     add(options.words.join(" "));
@@ -52,10 +52,10 @@ async function verify(file: string, io: ProgramIo, shell: ShellControl): Promise
   }
 }
 
-const ANALYZE = { valued: { "--iterations": [] }, plain: {} } as const;
+const ANALYZE = "iterations:";
 
 const systemdAnalyze: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, ANALYZE);
+  const options = new Arguments(io.argv, ANALYZE);
   const [verb, ...words] = options.words;
   if (verb === "verify" && words.length > 0) {
     let sound = true;
@@ -84,7 +84,7 @@ const systemdAnalyze: ShellCommand = async (io, shell) => {
       let next = nextTime(event, now);
       io.stdout.write(`  Original form: ${text}\nNormalized form: ${event.normal}\n    Next elapse: ${next === undefined ? "never" : unitTime(next)}\n`);
       if (next !== undefined) io.stdout.write(`       From now: ${formatSpan(next - now)} left\n`);
-      for (let count = 2; next !== undefined && count <= Number(options.value("--iterations") ?? "1"); count++) {
+      for (let count = 2; next !== undefined && count <= Number(options.value("iterations") ?? "1"); count++) {
         next = nextTime(event, next);
         if (next !== undefined) io.stdout.write(`  Iteration #${count}: ${unitTime(next)}\n       From now: ${formatSpan(next - now)} left\n`);
       }

@@ -1,17 +1,14 @@
 /** scp between the hosts of a lab, files and (with -r) folders: `scp m2:/root/a.db .`, `scp a.db m1:/root/ m3:/tmp`-like lists of sources. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { readOptions } from "./options.ts";
 import { isFolder, locate, type Place } from "./remote-place.ts";
 import { cpSync, existsSync, mkdirSync } from "../../../ground/platform/rights/fs.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: { "-P": [], "-i": [], "-o": [], "-l": [], "-F": [] },
-  plain: { "-r": [], "-p": [], "-q": [], "-C": [], "-v": [], "-3": [] },
-} as const;
+const OPTIONS = "P: i: o: l: F: r p q C v 3";
 
 const scp: ShellCommand = (io, shell) => {
-  const options = readOptions(io.argv, OPTIONS);
+  const options = new Arguments(io.argv, OPTIONS);
   if (options.unknown !== undefined || options.words.length < 2) {
     io.stderr.write("usage: scp [-pqr] source ... target\n");
     return Promise.resolve(1);
@@ -31,7 +28,7 @@ const scp: ShellCommand = (io, shell) => {
     io.stderr.write(`scp: ${target.path}: Not a directory\n`);
     return Promise.resolve(1);
   }
-  return Promise.resolve(sources.map((source) => copy(source, target, options.has("-r"), io)).includes(false) ? 1 : 0);
+  return Promise.resolve(sources.map((source) => copy(source, target, options.has("r"), io)).includes(false) ? 1 : 0);
 };
 
 function copy(source: Place, target: Place, recursive: boolean, io: ProgramIo): boolean {

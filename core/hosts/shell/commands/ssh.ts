@@ -1,16 +1,13 @@
 /** ssh between the hosts of a lab: `ssh m2` until `exit`, or `ssh m2 command`. There is nobody to ask for a password. */
 import type { Commands, ShellCommand } from "./command.ts";
-import { readOptions } from "./options.ts";
 import { noRoute } from "./remote-place.ts";
 import { terminalOf } from "./streams.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: { "-p": [], "-i": [], "-o": [], "-l": [], "-F": [] },
-  plain: { "-t": [], "-T": [], "-q": [], "-A": [], "-v": [], "-n": [] },
-} as const;
+const OPTIONS = "p: i: o: l: F: t T q A v n";
 
 const ssh: ShellCommand = (io, shell) => {
-  const options = readOptions(io.argv, OPTIONS, 1);
+  const options = new Arguments(io.argv, OPTIONS, 1);
   const [target, ...words] = options.words;
   if (target === undefined || options.unknown !== undefined) {
     io.stderr.write("usage: ssh [user@]host [command [argument ...]]\n");
@@ -23,7 +20,7 @@ const ssh: ShellCommand = (io, shell) => {
     return Promise.resolve(255);
   }
   if (host.off === true) {
-    io.stderr.write(`ssh: ${noRoute(host, options.value("-p"))}\n`);
+    io.stderr.write(`ssh: ${noRoute(host, options.value("p"))}\n`);
     return Promise.resolve(255);
   }
   const command = words[0] === "--" ? words.slice(1) : words;

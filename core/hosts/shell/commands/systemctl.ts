@@ -2,44 +2,19 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ShellHost, UnitError, type UnitStatus } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { readOptions } from "./options.ts";
 import { editUnit, revertUnit } from "./systemctl-edit.ts";
 import { fileState, listFiles, listTimers, listUnits, show } from "./systemctl-lists.ts";
 import { journalText, staleWarning, statusBlock } from "./unit-status.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import { signalOf } from "../language/signals.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: {
-    "--signal": ["-s"],
-    "--lines": ["-n"],
-    "--type": ["-t"],
-    "--property": ["-p"],
-    "--state": [],
-    "--kill-whom": [],
-    "--kill-who": [],
-    "--output": ["-o"],
-    "--drop-in": [],
-  },
-  plain: {
-    "--now": [],
-    "--no-pager": [],
-    "--full": ["-l"],
-    "--quiet": ["-q"],
-    "--all": ["-a"],
-    "--failed": [],
-    "--force": ["-f"],
-    "--no-legend": [],
-    "--no-block": [],
-    "--value": [],
-    "--plain": [],
-    "--runtime": [],
-    "--system": [],
-  },
-} as const;
+const OPTIONS =
+  "signal,s: lines,n: type,t: property,p: state: kill-whom: kill-who: output,o: drop-in: now no-pager full,l quiet,q all,a failed force,f no-legend " +
+  "no-block value plain runtime system";
 
 const systemctl: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, OPTIONS);
+  const options = new Arguments(io.argv, OPTIONS);
   if (options.unknown !== undefined) {
     io.stderr.write(`systemctl: unrecognized option '${options.unknown}'\n`);
     return 1;
@@ -66,8 +41,8 @@ const systemctl: ShellCommand = async (io, shell) => {
     return 1;
   }
   if (!/^(list-|is-|get-|status|show|cat)/.test(verb) && lacksRights(io, verb, names[0])) return 1;
-  const type = options.value("--type");
-  const wanted = options.value("--state");
+  const type = options.value("type");
+  const wanted = options.value("state");
   const matches = (name: string): boolean =>
     names.length === 0 ||
     names.some((pattern) =>
@@ -86,7 +61,7 @@ const systemctl: ShellCommand = async (io, shell) => {
     case "restart":
     case "reload-or-restart":
       return eachUnit(io, verb, names, (name) => {
-        if (!options.has("--no-block")) return act(host, verb, name, io);
+        if (!options.has("no-block")) return act(host, verb, name, io);
         // a unit that does not exist is told of at once; what else comes of it stands in the unit's status and in the journal
         host.services.status(name);
         act(host, verb, name, io).catch(() => undefined);
@@ -109,14 +84,14 @@ const systemctl: ShellCommand = async (io, shell) => {
         const links = host.services.setEnabled(name, verb === "enable");
         for (const link of links) io.stderr.write(verb === "enable" ? `Created symlink ${link} → ${unit.file}.\n` : `Removed "${link}".\n`);
         if (verb === "enable" && fileState(unit) === "static") io.stderr.write(NOT_INSTALLABLE);
-        if (options.has("--now")) await act(host, verb === "enable" ? "start" : "stop", name, io);
+        if (options.has("now")) await act(host, verb === "enable" ? "start" : "stop", name, io);
       });
     case "is-active":
     case "is-failed":
     case "is-enabled":
-      return ask(io, host, verb, names, options.has("--quiet"));
+      return ask(io, host, verb, names, options.has("quiet"));
     case "status":
-      return status(io, host, names, Number(options.value("--lines") ?? "10"));
+      return status(io, host, names, Number(options.value("lines") ?? "10"));
     case "cat":
       return eachUnit(io, verb, names, (name) => {
         if (host.services.status(name).stale) io.stderr.write(staleWarning(host.services.status(name)));
@@ -128,7 +103,7 @@ const systemctl: ShellCommand = async (io, shell) => {
         );
       });
     case "edit":
-      return eachUnit(io, verb, names, (name) => editUnit(io, shell, name, options.has("--full"), options.value("--drop-in") ?? "override"));
+      return eachUnit(io, verb, names, (name) => editUnit(io, shell, name, options.has("full"), options.value("drop-in") ?? "override"));
     case "revert":
       return eachUnit(io, verb, names, (name) => revertUnit(io, host, name));
     case "mask":
@@ -137,20 +112,20 @@ const systemctl: ShellCommand = async (io, shell) => {
         const file = `/etc/systemd/system/${unitName(name)}`;
         const changed = host.services.setMasked(name, verb === "mask");
         if (changed) io.stderr.write(verb === "mask" ? `Created symlink ${file} → /dev/null.\n` : `Removed "${file}".\n`);
-        if (verb === "mask" && options.has("--now")) await host.services.stop(name);
+        if (verb === "mask" && options.has("now")) await host.services.stop(name);
       });
     case "show":
       return eachUnit(io, verb, names, (name) =>
         io.stdout.write(
           show(
             host.services.status(name),
-            options.values("--property").flatMap((one) => one.split(",")),
-            options.has("--value"),
+            options.values("property").flatMap((one) => one.split(",")),
+            options.has("value"),
           ),
         ),
       );
     case "kill":
-      return eachUnit(io, verb, names, (name) => host.services.kill(name, signalName(options.value("--signal") ?? "SIGTERM")));
+      return eachUnit(io, verb, names, (name) => host.services.kill(name, signalName(options.value("signal") ?? "SIGTERM")));
     case "reset-failed":
       host.services.resetFailed(names[0]);
       return 0;
@@ -167,9 +142,9 @@ const systemctl: ShellCommand = async (io, shell) => {
       io.stdout.write(
         listUnits(
           ofType(host.services.list()).filter((unit) =>
-            options.has("--failed") || wanted === "failed" ? unit.activity === "failed" : options.has("--all") || unit.activity !== "inactive",
+            options.has("failed") || wanted === "failed" ? unit.activity === "failed" : options.has("all") || unit.activity !== "inactive",
           ),
-          !options.has("--no-legend"),
+          !options.has("no-legend"),
         ),
       );
       return 0;
@@ -177,7 +152,7 @@ const systemctl: ShellCommand = async (io, shell) => {
       io.stdout.write(
         listFiles(
           ofType(host.services.list()).filter((unit) => wanted === undefined || fileState(unit) === wanted),
-          !options.has("--no-legend"),
+          !options.has("no-legend"),
         ),
       );
       return 0;
@@ -186,8 +161,8 @@ const systemctl: ShellCommand = async (io, shell) => {
         listTimers(
           host.services.list().filter((unit) => matches(unit.name)),
           Date.now(),
-          options.has("--all"),
-          !options.has("--no-legend"),
+          options.has("all"),
+          !options.has("no-legend"),
         ),
       );
       return 0;

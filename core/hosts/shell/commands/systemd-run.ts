@@ -5,7 +5,7 @@ import { CalendarError, parseCalendar } from "../../../ground/schedule/calendar.
 import { parseSpan } from "../../../ground/schedule/time-span.ts";
 import { UnitError } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { Arguments, Refusal } from "./getopt.ts";
+import { Arguments, Refusal } from "../../../programs/text/getopt.ts";
 import { mkdirSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { tool } from "./tool.ts";
 
@@ -97,7 +97,8 @@ async function end({ host }: ShellControl, name: string, signal: AbortSignal): P
 
 async function run(io: ProgramIo, shell: ShellControl): Promise<number> {
   const { services } = shell.host;
-  const options = new Arguments(io.argv, `+${OPTIONS}`);
+  const options = new Arguments(io.argv, `+${OPTIONS} help version`);
+  if (options.problem !== undefined) throw new Refusal(options.problem, true);
   const command = options.words;
   const absent = ABSENT.find((one) => options.has(one));
   if (absent !== undefined) throw new Refusal(`the lab has no ${absent.length > 1 ? "--" : "-"}${absent}`, true);

@@ -2,7 +2,7 @@
 import type { LinkFaultKind } from "../../../lab/contract/link-faults/index.ts";
 import { parseSpan } from "../../../ground/schedule/time-span.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { Refusal } from "./getopt.ts";
+import { Refusal } from "../../../programs/text/getopt.ts";
 import { addRule, outgoing, removeRules, rulesOf } from "./link-rules.ts";
 
 type Amounts = Partial<Record<LinkFaultKind, number>>;

@@ -1,6 +1,8 @@
 /** timeout and sleep. */
 import { pause } from "../../../ground/platform/pause.ts";
 import type { Commands, ShellCommand } from "./command.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
+import { signalOf } from "../language/signals.ts";
 
 const UNITS: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3600, d: 86_400 };
 const HELP = "Try 'timeout --help' for more information.\n";
@@ -14,25 +16,15 @@ function milliseconds(text: string): number | undefined {
 }
 
 const timeout: ShellCommand = async (io) => {
-  const words = [...io.argv];
-  let [kept, loud, signal] = [false, false, "SIGTERM"];
+  const options = new Arguments(io.argv, "+preserve-status v,verbose k,kill-after: s,signal: foreground");
   const failed = (message: string): number => {
     io.stderr.write(`timeout: ${message}\n${HELP}`);
     return 125;
   };
-  while (/^-./.test(words[0] ?? "")) {
-    const word = words.shift()!;
-    if (word === "--") break;
-    if (word === "--preserve-status") kept = true;
-    else if (word === "-v" || word === "--verbose") loud = true;
-    else if (word === "-k" || word === "--kill-after" || word === "-s" || word === "--signal") {
-      const value = words.shift() ?? "";
-      if (/s/.test(word[1]!) || word === "--signal") signal = `SIG${value.replace(/^SIG/i, "").toUpperCase()}`;
-    } else if (/^(-s|--signal=)/.test(word)) signal = `SIG${word.replace(/^(-s|--signal=)(SIG)?/i, "").toUpperCase()}`;
-    else if (!/^(-k|--kill-after=)|^--foreground$/.test(word))
-      return failed(word.startsWith("--") ? `unrecognized option '${word}'` : `invalid option -- '${word[1]}'`);
-  }
-  const [duration, ...command] = words;
+  if (options.problem !== undefined) return failed(options.problem);
+  const signal = signalOf(options.value("s") ?? "TERM");
+  if (signal === undefined) return failed(`‘${options.value("s")!}’: invalid signal`);
+  const [duration, ...command] = options.words;
   if (duration === undefined || command.length === 0) return failed("missing operand");
   const ms = milliseconds(duration);
   if (ms === undefined) return failed(`invalid time interval ‘${duration}’`);
@@ -42,10 +34,10 @@ const timeout: ShellCommand = async (io) => {
   const running = io.spawn(command, {}, { signal: stop.signal }).finally(() => over.abort());
   if (ms > 0) await pause(ms, over.signal);
   if (ms === 0 || over.signal.aborted) return running;
-  if (loud) io.stderr.write(`timeout: sending signal ${signal.replace(/^SIG/, "")} to command ‘${command[0]}’\n`);
-  stop.abort(signal);
+  if (options.has("v")) io.stderr.write(`timeout: sending signal ${signal} to command ‘${command[0]}’\n`);
+  stop.abort(`SIG${signal}`);
   const late = await Promise.race([running, pause(GRACE_MS, io.signal).then(() => 137)]);
-  return signal === "SIGKILL" || signal === "SIG9" ? 137 : kept ? late : 124;
+  return signal === "KILL" ? 137 : options.has("preserve-status") ? late : 124;
 };
 
 const sleep: ShellCommand = async (io) => {

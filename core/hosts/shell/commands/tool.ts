@@ -3,12 +3,12 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { ShellCommand, ShellControl } from "./command.ts";
 import { endlessDevice } from "./devices.ts";
-import { Arguments, Refusal } from "./getopt.ts";
+import { Arguments, Refusal } from "../../../programs/text/getopt.ts";
 import { piecesOf } from "./pieces.ts";
 import { named } from "./quoted.ts";
 import { Accounts } from "../accounts.ts";
 
-export { Refusal } from "./getopt.ts";
+export { Refusal } from "../../../programs/text/getopt.ts";
 
 /** What one gets of a file without end who wants all of it. */
 const ENDLESS_BYTES = 1024 * 1024;
@@ -24,7 +24,8 @@ export class Tool extends Arguments {
     spec: string,
     private readonly trouble: number,
   ) {
-    super(io.argv, spec);
+    super(io.argv, `${spec} help version`);
+    if (this.problem !== undefined) throw new Refusal(this.problem, true);
     this.accounts = new Accounts(shell.host.files);
   }
 

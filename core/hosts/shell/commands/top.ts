@@ -1,14 +1,11 @@
 /** top: which program of a host is busy now, busiest first; `q` ends it. */
 import { availableParallelism, freemem, loadavg, totalmem } from "node:os";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { readOptions } from "./options.ts";
 import { allProcesses, programName } from "./processes.ts";
 import { usageOf } from "./usage.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: { "--delay": ["-d"], "--iterations": ["-n"], "--pid": ["-p"], "--sort-override": ["-o"], "--user": ["-u"] },
-  plain: { "--batch": ["-b"], "--cmdline-toggle": ["-c"], "--threads-show": ["-H"] },
-} as const;
+const OPTIONS = "delay,d: iterations,n: pid,p: sort-override,o: user,u: batch,b cmdline-toggle,c threads-show,H";
 const MIB = 1024 ** 2;
 
 /** CPU seconds by process id at a moment */
@@ -52,14 +49,14 @@ function picture(shell: ShellControl, before: Sample | undefined, pids: readonly
 }
 
 const top: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, OPTIONS);
+  const options = new Arguments(io.argv, OPTIONS);
   if (options.unknown !== undefined) {
     io.stderr.write(`top: unknown option '${options.unknown.replace(/^-+/, "")}'\n`);
     return 1;
   }
-  const delayMs = Number(options.value("--delay") ?? 3) * 1000;
-  const pictures = Number(options.value("--iterations") ?? Infinity);
-  const pids = options.values("--pid").flatMap((one) => one.split(","));
+  const delayMs = Number(options.value("delay") ?? 3) * 1000;
+  const pictures = Number(options.value("iterations") ?? Infinity);
+  const pids = options.values("pid").flatMap((one) => one.split(","));
   let last: Sample | undefined;
   const next = (): string => {
     const { text, sample } = picture(shell, last, pids);
@@ -67,7 +64,7 @@ const top: ShellCommand = async (io, shell) => {
     return text;
   };
   const { lend } = shell.terminal;
-  if (options.has("--batch") || lend === undefined || !io.stdout.isTerminal) {
+  if (options.has("batch") || lend === undefined || !io.stdout.isTerminal) {
     for (let count = 0; count < pictures && !io.signal.aborted; count++) {
       if (count > 0) await within(delayMs, io.signal, () => new Promise(() => undefined));
       io.stdout.write(`${count > 0 ? "\n" : ""}${next()}`);

@@ -3,28 +3,25 @@ import { quote } from "../language/quote.ts";
 import { formatted } from "../../../programs/dates/format.ts";
 import { page } from "../text-editor/pager.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { readOptions } from "./options.ts";
 import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
-const WATCH = {
-  valued: { "--interval": ["-n"] },
-  plain: { "--differences": ["-d"], "--no-title": ["-t"], "--exec": ["-x"], "--color": ["-c"], "--errexit": ["-e"], "--chgexit": ["-g"] },
-} as const;
+const WATCH = "interval,n: differences,d no-title,t exec,x color,c errexit,e chgexit,g";
 
 const watch: ShellCommand = async (io, shell) => {
-  const options = readOptions(io.argv, WATCH, 1);
-  const seconds = Number(options.value("--interval") ?? 2);
+  const options = new Arguments(io.argv, WATCH, 1);
+  const seconds = Number(options.value("interval") ?? 2);
   if (options.words.length === 0 || options.unknown !== undefined || !(seconds > 0)) {
     io.stderr.write("Usage:\n watch [options] command\n");
     return 1;
   }
-  const line = options.has("--exec") ? options.words.map(quote).join(" ") : options.words.join(" ");
+  const line = options.has("exec") ? options.words.map(quote).join(" ") : options.words.join(" ");
   while (!io.signal.aborted) {
     if (io.stdout.isTerminal) io.stdout.write("\x1b[H\x1b[2J");
-    if (!options.has("--no-title"))
+    if (!options.has("no-title"))
       io.stdout.write(`Every ${seconds.toFixed(1)}s: ${line}    ${shell.host.name}: ${formatted("%a %b %e %T %Y", new Date())}\n\n`);
     const code = await shell.runLine(line, io, {});
-    if (code !== 0 && options.has("--errexit")) return 8;
+    if (code !== 0 && options.has("errexit")) return 8;
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, seconds * 1000);
       io.signal.addEventListener("abort", () => (clearTimeout(timer), resolve()), { once: true });

@@ -1,5 +1,6 @@
 /** xargs: words from the input, as arguments of a command. */
 import type { Commands, ShellCommand } from "./command.ts";
+import { Arguments } from "../../../programs/text/getopt.ts";
 
 interface Options {
   /** ends a word; undefined: blanks, and quotes count */
@@ -15,58 +16,29 @@ interface Options {
   readonly command: readonly string[];
 }
 
-const VALUED: Readonly<Record<string, string>> = {
-  "--max-args": "n",
-  "--max-lines": "L",
-  "--max-procs": "P",
-  "--replace": "I",
-  "--delimiter": "d",
-  "--arg-file": "a",
-};
-const PLAIN: Readonly<Record<string, string>> = { "--null": "0", "--no-run-if-empty": "r", "--verbose": "t", "--exit": "x" };
+const SPEC = "+n,max-args: L,max-lines: P,max-procs: I: i:: replace:: d,delimiter: a,arg-file: s: E: 0,null r,no-run-if-empty t,verbose x,exit p";
 
-/** @returns the letter that nobody knows, where there is one */
+/** @returns the complaint, where there is one */
 function read(argv: readonly string[]): Options | string {
-  const flags: Record<string, string> = {};
-  const words = [...argv];
-  while (/^-./.test(words[0] ?? "")) {
-    const word = words.shift()!;
-    if (word === "--") break;
-    const [name = "", value] = word.startsWith("--") ? word.split(/=(.*)/s) : [""];
-    if (word.startsWith("--")) {
-      const letter = PLAIN[name] ?? VALUED[name];
-      if (letter === undefined) return word;
-      flags[letter] = value ?? (letter in { "0": 1, r: 1, t: 1, x: 1 } ? "" : letter === "I" ? "{}" : (words.shift() ?? ""));
-      continue;
-    }
-    for (let at = 1; at < word.length; at++) {
-      const letter = word[at]!;
-      if ("0rtxp".includes(letter)) flags[letter] = "";
-      else if (letter === "i") {
-        flags["I"] = word.slice(at + 1) || "{}";
-        break;
-      } else if ("nLPIdsEa".includes(letter)) {
-        flags[letter] = word.slice(at + 1) || (words.shift() ?? "");
-        break;
-      } else return letter;
-    }
-  }
-  const given = flags["d"];
-  const end =
-    flags["0"] !== undefined
-      ? "\0"
-      : given === undefined
-        ? undefined
-        : given.replace(/^\\([nt0])$/, (_, letter: string) => ({ n: "\n", t: "\t", 0: "\0" })[letter]!);
+  const options = new Arguments(argv, SPEC);
+  if (options.problem !== undefined) return options.misuse("xargs")!;
+  const { words } = options;
+  const place = options.last("I", "i", "replace");
+  const given = options.value("d");
+  const end = options.has("0")
+    ? "\0"
+    : given === undefined
+      ? undefined
+      : given.replace(/^\\([nt0])$/, (_, letter: string) => ({ n: "\n", t: "\t", 0: "\0" })[letter]!);
   return {
     end,
-    place: flags["I"],
-    most: Number(flags["n"] ?? Infinity),
-    lines: Number(flags["L"] ?? Infinity),
-    quiet: flags["r"] !== undefined,
-    shown: flags["t"] !== undefined,
-    side: Number(flags["P"] ?? 1) || 64,
-    file: flags["a"],
+    place: place && (options.value(place) ?? "{}"),
+    most: Number(options.value("n") ?? Infinity),
+    lines: Number(options.value("L") ?? Infinity),
+    quiet: options.has("r"),
+    shown: options.has("t"),
+    side: Number(options.value("P") ?? 1) || 64,
+    file: options.value("a"),
     command: words.length > 0 ? words : ["echo"],
   };
 }
@@ -129,9 +101,7 @@ function rounds(text: string, options: Options): string[][] | undefined {
 const xargs: ShellCommand = async (io, shell) => {
   const options = read(io.argv);
   if (typeof options === "string") {
-    io.stderr.write(
-      `xargs: ${options.startsWith("-") ? `unrecognized option '${options}'` : `invalid option -- '${options}'`}\nTry 'xargs --help' for more information.\n`,
-    );
+    io.stderr.write(options);
     return 1;
   }
   const parts: Buffer[] = [];

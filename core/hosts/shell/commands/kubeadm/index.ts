@@ -3,26 +3,13 @@ import type { ProgramIo } from "../../../../programs/program.ts";
 import type { ShellHost } from "../../world.ts";
 import { CapturingTerminal } from "../../terminal.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { readOptions } from "../options.ts";
 import { checkExpiration, renew } from "./certificates.ts";
 import { initDefaults } from "./defaults.ts";
 import { token } from "./tokens.ts";
 import { mkdirSync, writeFileSync } from "../../../../ground/platform/rights/fs.ts";
+import { Arguments } from "../../../../programs/text/getopt.ts";
 
-const OPTIONS = {
-  valued: {
-    "--cert-dir": [],
-    "--config": [],
-    "--kubeconfig": [],
-    "--output": ["-o"],
-    "--v": ["-v"],
-    "--rootfs": [],
-    "--ttl": [],
-    "--description": [],
-    "--kubernetes-version": [],
-  },
-  plain: { "--help": ["-h"], "--short": [], "--print-join-command": [] },
-} as const;
+const OPTIONS = "cert-dir: config: kubeconfig: output,o: verbosity,v: rootfs: ttl: description: kubernetes-version: help,h short print-join-command";
 
 const VERSION = "v1.32.4";
 const MANIFESTS = "/etc/kubernetes/manifests";
@@ -41,7 +28,7 @@ Available commands here:
 `;
 
 const kubeadm: ShellCommand = (io, shell) => {
-  const options = readOptions(io.argv, OPTIONS);
+  const options = new Arguments(io.argv, OPTIONS);
   const refuse = (text: string): Promise<number> => {
     io.stderr.write(`${text}\n`);
     return Promise.resolve(1);
@@ -54,15 +41,15 @@ const kubeadm: ShellCommand = (io, shell) => {
     );
   const [group, verb, ...names] = options.words;
   const { kubeadmCertificates: desk, kubeadmManifest: manifest } = shell.host;
-  if (group === "version") return Promise.resolve(version(io, options.value("--output")));
+  if (group === "version") return Promise.resolve(version(io, options.value("output")));
   if (desk === undefined || manifest === undefined) return refuse("lab: this host's services are systemd's units: kubeadm has set up nothing here");
-  if (group === undefined || options.has("--help")) {
+  if (group === undefined || options.has("help")) {
     io.stdout.write(HELP);
     return Promise.resolve(0);
   }
   switch ([group, verb, ...(group === "certs" || group === "token" ? [] : names)].join(" ")) {
     case "certs check-expiration":
-      return Promise.resolve(checkExpiration(io, desk, Date.now(), options.value("--output")));
+      return Promise.resolve(checkExpiration(io, desk, Date.now(), options.value("output")));
     case "certs renew":
       return Promise.resolve(renew(io, desk, names));
     case "config images list":
@@ -78,9 +65,9 @@ const kubeadm: ShellCommand = (io, shell) => {
     case "token generate":
     case "token list":
       return token(io, shell, verb!, names, {
-        ttl: options.value("--ttl"),
-        description: options.value("--description"),
-        joins: options.has("--print-join-command"),
+        ttl: options.value("ttl"),
+        description: options.value("description"),
+        joins: options.has("print-join-command"),
       });
     default:
       if (group === "upgrade" && verb === "plan") return upgradePlan(io, shell);

@@ -1,6 +1,6 @@
 /** The parts of a patch, and where they fit into a text. */
 import { parsePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
-import { Refusal } from "../getopt.ts";
+import { Refusal } from "../../../../programs/text/getopt.ts";
 
 /** Lines with their ends, so that a last one without is another. */
 export const linesOf = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
