@@ -1,17 +1,28 @@
-/** From Enter to the next prompt: the terminal of a host, and bash with the machine's own tools. */
+/** From Enter to the next prompt: the terminal of a host, and bash with the machine's own tools. Both ask the same member. */
 import { spawn, spawnSync } from "node:child_process";
 import { ShellSession } from "../../core/hosts/shell/shell-session.ts";
 import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
-import { smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
 import type { Figures } from "./figures.ts";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
+import { nodeClock } from "../../core/ground/platform/node/clock.ts";
+import { labPrograms } from "../../core/hosts/shell/programs.ts";
+import { ourEtcd } from "../member/harness/programs.ts";
+import { hasReal } from "./pair.ts";
 
 /** with how often each is typed in a round */
 const LINES: readonly (readonly [line: string, times: number])[] = [
   ["true", 200],
   ["ls /etc > /dev/null", 50],
+  ["etcdctl get a > /dev/null", 50],
   ["echo a b | grep b | cut -d' ' -f1 > /dev/null", 30],
   ["for i in {1..1000}; do echo $i x | awk '{print $1}'; done > /dev/null", 1],
 ];
+
+/** Lines of a long session, after which the first two are timed again. */
+const SESSION = 10_000;
 
 /** Runs one line and resolves when the next could be typed. */
 type Type = (line: string) => Promise<void>;
@@ -24,8 +35,8 @@ async function timed(type: Type, line: string, times: number): Promise<number> {
 }
 
 /** bash that reads its commands from a pipe, and says when it has done one. */
-function realBash(): { readonly type: Type; readonly end: () => void } {
-  const bash = spawn("bash", ["--norc"], { stdio: ["pipe", "pipe", "ignore"] });
+function realBash(endpoint: string): { readonly type: Type; readonly end: () => void } {
+  const bash = spawn("bash", ["--norc"], { stdio: ["pipe", "pipe", "ignore"], env: { ...process.env, ETCDCTL_ENDPOINTS: endpoint } });
   let done = (): void => undefined;
   bash.stdout.on("data", (data: Buffer) => {
     if (data.includes("\x01")) done();
@@ -39,18 +50,43 @@ function realBash(): { readonly type: Type; readonly end: () => void } {
 }
 
 export async function shellFigures(figures: Figures, rounds: number): Promise<void> {
-  const world = smallWorld();
-  const session = new ShellSession({ world, host: world.host("m1")!, terminal: new CapturingTerminal(), interactive: false });
-  const ours: Type = async (line) => void (await session.run(line, new AbortController().signal));
-  const real = spawnSync("bash", ["-c", ":"]).status === 0 ? realBash() : undefined;
-  for (let round = 0; round < rounds; round++) {
-    for (const [line, times] of LINES) {
-      const name = `terminal: ${line.replace(" > /dev/null", "")}`;
-      figures.note(false, name, "ms", "lower", await timed(ours, line, times));
-      if (real !== undefined) figures.note(true, name, "ms", "lower", await timed(real.type, line, times));
+  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-bench-"));
+  const lab = await createLab({
+    folder,
+    name: "bench",
+    members: 1,
+    version: "0",
+    clock: nodeClock,
+    spawnMember: spawnNodeMember,
+    etcdProgram: ourEtcd,
+    programs: labPrograms,
+  });
+  const host = lab.world.host("m1")!;
+  const session = new ShellSession({ world: lab.world, host, terminal: new CapturingTerminal(), interactive: true });
+  const ours: Type = async (line) => {
+    if ((await session.run(line, new AbortController().signal)) !== 0) throw new Error(`it failed: ${line}`);
+  };
+  const real = spawnSync("bash", ["-c", ":"]).status === 0 ? realBash(host.clientUrl) : undefined;
+  const measure = async (lines: typeof LINES, when: string): Promise<void> => {
+    for (let round = 0; round < rounds; round++) {
+      for (const [line, times] of lines) {
+        const name = `terminal${when}: ${line.replace(" > /dev/null", "")}`;
+        figures.note(false, name, "ms", "lower", await timed(ours, line, times));
+        if (real !== undefined && (hasReal || !line.startsWith("etcdctl"))) figures.note(true, name, "ms", "lower", await timed(real.type, line, times));
+      }
     }
+  };
+  try {
+    lab.start();
+    await lab.waitForLeader(30_000);
+    await ours("etcdctl put a 1");
+    await measure(LINES, "");
+    for (let at = 0; at < SESSION; at++) for (const type of [ours, real?.type]) await type?.(at % 20 === 0 ? "ls / > /dev/null & wait" : `v${at % 100}=${at}`);
+    await measure(LINES.slice(0, 2), `, after ${SESSION} lines`);
+  } finally {
+    real?.end();
+    await session.close();
+    await lab.close("discard");
+    rmSync(folder, { recursive: true, force: true });
   }
-  real?.end();
-  await session.close();
-  world.remove();
 }
