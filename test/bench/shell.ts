@@ -58,7 +58,7 @@ export async function shellFigures(figures: Figures, rounds: number): Promise<vo
     version: "0",
     clock: nodeClock,
     spawnMember: spawnNodeMember,
-    etcdProgram: ourEtcd,
+    etcdProgram: await ourEtcd(),
     programs: labPrograms,
   });
   const host = lab.world.host("m1")!;

@@ -23,6 +23,10 @@ describe.skipIf(!hasBash)(`the same as in bash${hasBash ? "" : " (skipped: no ba
   const differing = new Map<Snippet, boolean>();
   afterAll(() => {
     world.remove();
+    const equal = [...differing.values()].filter((differs) => !differs).length;
+    process.stdout.write(
+      `corpus: ${differing.size} of ${snippets.length} scripts ran beside bash: ${equal} equal, ${differences.length} listed as different\n`,
+    );
     if (mode === "write") writeList(snippets.filter((snippet) => differing.get(snippet) ?? known(snippet) !== undefined));
   });
 

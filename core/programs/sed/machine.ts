@@ -11,6 +11,8 @@ import type { Pattern } from "./pattern.ts";
 import type { Current } from "./place.ts";
 import { type Substitution, substituted } from "./substitution.ts";
 import { visible } from "./visible.ts";
+import { join, posix } from "node:path";
+import { lstatSync } from "../../ground/platform/rights/fs.ts";
 
 /** After so many jumps others get their turn: a script may go round for ever. */
 const JUMPS_AT_ONCE = 10_000;
@@ -127,13 +129,18 @@ export class Machine implements Current {
 
   private beginFile(name: string): void {
     this.finishFile();
-    if (this.options.inPlace !== undefined) this.edited = new EditedFile(this.io.path(name), this.options.end);
+    if (this.options.inPlace !== undefined) {
+      const path = this.io.path(name);
+      const own = join(this.io.path(posix.dirname(name)), posix.basename(name));
+      const replacesLink = !this.options.followsLinks && lstatSync(own, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+      this.edited = new EditedFile(path, replacesLink ? own : path, this.options.end);
+    }
     if (this.number > 0) for (const { place } of this.script.commands) place?.reset();
     this.number = 0;
   }
 
   private finishFile(): void {
-    this.edited?.finish(this.options.inPlace!, this.options.followsLinks);
+    this.edited?.finish(this.options.inPlace!);
     this.edited = undefined;
   }
 

@@ -5,18 +5,7 @@ import type { ProgramIo, ProgramOutput } from "../program.ts";
 import { fileError } from "../text/file-errors.ts";
 import { TextOutput } from "../text/output.ts";
 import { SedError } from "./errors.ts";
-import {
-  chmodSync,
-  closeSync,
-  copyFileSync,
-  keepOwner,
-  openSync,
-  realpathSync,
-  renameSync,
-  statSync,
-  writeFileSync,
-  writeSync,
-} from "../../ground/platform/rights/fs.ts";
+import { chmodSync, closeSync, copyFileSync, keepOwner, openSync, renameSync, statSync, writeFileSync, writeSync } from "../../ground/platform/rights/fs.ts";
 
 /** An output that knows whether its last line still lacks its end. */
 export class LineOutput {
@@ -96,8 +85,9 @@ export class EditedFile {
   readonly output: LineOutput;
   private readonly parts: Buffer[] = [];
 
-  /** @param path of the file */
+  /** @param source what is read @param path where the new file goes: a link there is replaced */
   constructor(
+    private readonly source: string,
     private readonly path: string,
     end: string,
   ) {
@@ -105,16 +95,16 @@ export class EditedFile {
   }
 
   /** @param suffix of the copy; a star in it stands for the file's name; "": there is none */
-  finish(suffix: string, followsLinks: boolean): void {
+  finish(suffix: string): void {
     this.output.flush();
-    const path = followsLinks ? realpathSync(this.path) : this.path;
+    const { source, path } = this;
     const name = basename(path);
     const copy = suffix.includes("*") ? suffix.replaceAll("*", name) : name + suffix;
-    if (suffix !== "") copyFileSync(path, join(dirname(path), copy));
+    if (suffix !== "") copyFileSync(source, join(dirname(path), copy));
     const made = join(dirname(path), `sed${randomBytes(3).toString("hex")}`);
     writeFileSync(made, Buffer.concat(this.parts));
-    keepOwner(made, statSync(path));
-    chmodSync(made, statSync(path).mode);
+    keepOwner(made, statSync(source));
+    chmodSync(made, statSync(source).mode);
     renameSync(made, path);
   }
 }

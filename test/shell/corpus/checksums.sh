@@ -48,10 +48,12 @@ md5sum -c s; echo "code $?"; md5sum -c --strict s; echo "code $?"; md5sum -c -w 
 rm a; echo x > b; md5sum -c s; echo "code $?"; md5sum -c --status s; echo "code $?"; md5sum -c --quiet s; md5sum -c none; mkdir d; md5sum -c d; md5sum d
 ### options that do not go together
 : > a; for o in --quiet --status --strict -w --ignore-missing '-c --tag' '-c -b' '-z -c' -x --none; do sha256sum $o a; echo "code $?"; done
+### a name with a backslash
+printf y > 'c\d'; md5sum c* > s; cat s; md5sum -c s
 ### names that break a line
 printf x > 'a
-b'; printf y > 'c\d'; printf z > 'with space'
-md5sum a* c* w* > s; cat s; md5sum -c s; md5sum -z w*| tr '\0' '\n'
+b'; printf z > 'with space'
+md5sum a* w* > s; cat s; md5sum -c s; md5sum -z w*| tr '\0' '\n'
 ### lists as others write them
 echo hello > f; sum=$(md5sum < f | cut -d' ' -f1)
 echo "$sum *f" | md5sum -c; echo "${sum^^}  f" | md5sum -c; echo "$sum f" | md5sum -c; printf '# made by hand\n\n%s  f\r\n' "$sum" | md5sum -c --strict

@@ -105,8 +105,12 @@ const VERBS: Readonly<Record<string, Verb>> = {
   },
   logs: {
     options: "tail,n: follow,f timestamps,t",
-    run: (io, _shell, desk, { words, value, has }) =>
-      writeLog(io, desk, containerNamed(desk, words[0]), { tail: value("tail"), timestamps: has("timestamps"), follow: has("follow") }),
+    run: (io, _shell, desk, options) =>
+      writeLog(io, desk, containerNamed(desk, options.words[0]), {
+        tail: options.value("tail"),
+        timestamps: options.has("timestamps"),
+        follow: options.has("follow"),
+      }),
   },
   exec: {
     options: "interactive,i tty,t",
