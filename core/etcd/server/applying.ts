@@ -203,7 +203,7 @@ export class Applying {
     if (fresh) {
       const error = result?.error;
       const success = error === undefined || (error instanceof EtcdError && error.reason === "Compacted");
-      this.parts.meters.observeApply(operationOf(request), success, (this.parts.clock.monotonic() - begun) / 1000);
+      this.parts.meters.applied.observe(operationOf(request), success, (this.parts.clock.monotonic() - begun) / 1000);
     }
     if (!fresh || result === undefined) return;
     if (result.error instanceof EtcdError && result.error.reason === "NoSpace" && !this.parts.alarms.isRaised(AlarmType.NOSPACE)) {

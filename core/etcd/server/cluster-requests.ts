@@ -5,14 +5,13 @@ import { EtcdError } from "../../ground/proto/errors.ts";
 import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
 import { ConfChange, ConfChangeType } from "../../ground/proto/gen/raftpb.ts";
 import type { RequestContext } from "./api.ts";
+import { askLeader } from "./ask-leader.ts";
 import { type Log, hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
-import { electionTicks, requestTimeoutMs } from "./options.ts";
 import { staysHealthyWithOneMore, staysHealthyWithout } from "./quorum-checks.ts";
 
 /** A learner may be promoted when it has so much of the leader's log. */
 const READY_SHARE = 0.9;
-const RETRY_MS = 50;
 
 /** As the metric of failed promotions names it: two of the errors come from etcd's membership package. */
 function promotionReason(error: Error): string {
@@ -32,21 +31,21 @@ export class ClusterRequests {
     const added: ClusterMember = { id, name: "", peerUrls, clientUrls: [], isLearner };
     this.mayAdd(added);
     const type = isLearner ? ConfChangeType.ConfChangeAddLearnerNode : ConfChangeType.ConfChangeAddNode;
-    await this.configure(ConfChange.create({ type, nodeId: id, context: encodeMember(added) }));
+    await this.configure(ConfChange.create({ type, nodeId: id, context: encodeMember(added) }), context);
     return pb.MemberAddResponse.create({ member: toWire(added), members: state.cluster.members().map(toWire) });
   }
 
   async remove(request: pb.MemberRemoveRequest, context: RequestContext): Promise<pb.MemberRemoveResponse> {
     await this.parts.gate.requireAdmin(context);
     this.mayRemove(request.ID);
-    await this.configure(ConfChange.create({ type: ConfChangeType.ConfChangeRemoveNode, nodeId: request.ID }));
+    await this.configure(ConfChange.create({ type: ConfChangeType.ConfChangeRemoveNode, nodeId: request.ID }), context);
     return pb.MemberRemoveResponse.create({ members: this.wireMembers() });
   }
 
   async update(request: pb.MemberUpdateRequest, context: RequestContext): Promise<pb.MemberUpdateResponse> {
     await this.parts.gate.requireAdmin(context);
     const changed = encodeMember({ id: request.ID, peerUrls: request.peerURLs, isLearner: false, name: "", clientUrls: [] });
-    await this.configure(ConfChange.create({ type: ConfChangeType.ConfChangeUpdateNode, nodeId: request.ID, context: changed }));
+    await this.configure(ConfChange.create({ type: ConfChangeType.ConfChangeUpdateNode, nodeId: request.ID, context: changed }), context);
     return pb.MemberUpdateResponse.create({ members: this.wireMembers() });
   }
 
@@ -61,7 +60,7 @@ export class ClusterRequests {
         server.promotionFailed(promotionReason(error as Error));
         throw error;
       }
-      await this.askLeader(request.ID, context.token);
+      await this.promoteThere(request.ID, context.token);
     }
     return pb.MemberPromoteResponse.create({ members: this.wireMembers() });
   }
@@ -87,7 +86,7 @@ export class ClusterRequests {
       refused(log, "promote", id);
       throw new EtcdError("NotEnoughStarted");
     }
-    await this.configure(ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context: encodePromotion(id) }));
+    await this.configure(ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: id, context: encodePromotion(id) }), context);
     this.parts.telemetry.happening("member-promoted", this.parts.standing.term, `learner ${hex(id)} became a voter`);
   }
 
@@ -130,33 +129,19 @@ export class ClusterRequests {
     }
   }
 
-  private async configure(change: ConfChange): Promise<void> {
-    const { error } = await this.parts.proposals.proposeConfChange(change);
+  private async configure(change: ConfChange, context: RequestContext): Promise<void> {
+    const { error } = await this.parts.proposals.proposeConfChange(change, context);
     if (error !== undefined) throw error;
   }
 
-  private async askLeader(id: bigint, token: string | undefined): Promise<void> {
-    const { state, clock, options, calls, transport, log } = this.parts;
-    const deadline = clock.monotonic() + requestTimeoutMs(options);
-    while (clock.monotonic() < deadline && !this.parts.standing.stopping.aborted) {
-      const leader = state.cluster.member(this.parts.standing.lead);
-      if (leader === undefined) {
-        await this.parts.standing.pause(electionTicks(options) * options.heartbeatMs);
-        continue;
-      }
-      for (const url of transport.isCut(leader.id) ? [] : leader.peerUrls) {
-        try {
-          await calls.promote(url, id, token, Math.max(1, deadline - clock.monotonic()));
-          await this.parts.applying.reaches(this.parts.standing.committed, 1000);
-          return;
-        } catch (error) {
-          if (error instanceof EtcdError && ["LearnerNotReady", "MemberNotFound", "MemberNotLearner"].includes(error.reason)) throw error;
-          log.debug("the leader did not promote", { url, error: (error as Error).message });
-        }
-      }
-      await this.parts.standing.pause(RETRY_MS);
-    }
-    throw new EtcdError(this.parts.standing.stopping.aborted ? "Stopped" : "Timeout");
+  private async promoteThere(id: bigint, token: string | undefined): Promise<void> {
+    const { calls, applying, standing } = this.parts;
+    await askLeader(
+      this.parts,
+      (url, timeoutMs) => calls.promote(url, id, token, timeoutMs),
+      ({ reason }) => ["LearnerNotReady", "MemberNotFound", "MemberNotLearner"].includes(reason),
+    );
+    await applying.reaches(standing.committed, 1000);
   }
 }
 

@@ -91,7 +91,7 @@ class Leader {
     const dropped = (error: Error): void => {
       throw error;
     };
-    this.loop.propose({ entry: entry(text), asker: undefined, cancelled: false, dropped });
+    this.loop.propose({ entry: entry(text), asker: undefined, dropped });
   }
 
   /** The others have all that there is. */

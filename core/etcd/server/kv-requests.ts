@@ -8,6 +8,7 @@ import { AlarmType } from "../../ground/proto/gen/etcdserverpb.ts";
 import type * as pb from "../../ground/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
 import type { RequestContext } from "./api.ts";
+import type { AuthGate } from "./auth-gate.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { raiseAlarm } from "./raise-alarm.ts";
 
@@ -41,9 +42,8 @@ export async function checkQuota(parts: MemberParts, request: Pick<InternalRaftR
 export class KvRequests {
   constructor(private readonly parts: MemberParts) {}
 
-  async range(request: pb.RangeRequest, context: RequestContext): Promise<pb.RangeResponse> {
-    const { reads, state, gate, clock, meters } = this.parts;
-    if (!request.serializable) await reads.wait();
+  range(request: pb.RangeRequest, context: RequestContext): Promise<pb.RangeResponse> {
+    const { state, clock, meters } = this.parts;
     const get = (): pb.RangeResponse => {
       const begun = clock.monotonic();
       let histogram = meters.server.rangeFailed;
@@ -55,8 +55,7 @@ export class KvRequests {
         histogram.observe((clock.monotonic() - begun) / 1000);
       }
     };
-    if (!gate.enabled) return get();
-    return gate.read(context, (info) => state.auth.checkRange(info, request.key, request.rangeEnd), get);
+    return this.read("range", request.serializable, context, (info) => state.auth.checkRange(info, request.key, request.rangeEnd), get);
   }
 
   put(request: pb.PutRequest, context: RequestContext): Promise<pb.PutResponse> {
@@ -74,12 +73,10 @@ export class KvRequests {
   }
 
   async txn(request: pb.TxnRequest, context: RequestContext): Promise<pb.TxnResponse> {
-    const { reads, state, gate } = this.parts;
+    const { state } = this.parts;
     if (isReadOnlyTxn(request)) {
-      if (!isSerializableTxn(request)) await reads.wait();
       const get = (): pb.TxnResponse => executeReadOnlyTxn(state.store, request);
-      if (!gate.enabled) return get();
-      return gate.read(context, (info) => checkTxnAuth(state.auth, info, state.lessor, request), get);
+      return this.read("readonlyTxn", isSerializableTxn(request), context, (info) => checkTxnAuth(state.auth, info, state.lessor, request), get);
     }
     await checkQuota(this.parts, { put: undefined, txn: request, leaseGrant: undefined });
     return throughRaft(this.parts, { txn: request }, context);
@@ -100,5 +97,20 @@ export class KvRequests {
       `history before revision ${request.revision} was compacted in ${Math.round(telemetry.now() - begun)} ms`,
     );
     return response;
+  }
+
+  /** What does not go through the log. @param check of the caller's permissions, while auth is on */
+  private async read<T>(kind: string, serializable: boolean, context: RequestContext, check: Parameters<AuthGate["read"]>[1], get: () => T): Promise<T> {
+    const { reads, gate, clock, meters } = this.parts;
+    const begun = clock.monotonic();
+    let success = false;
+    try {
+      if (!serializable) await reads.wait();
+      const response = gate.enabled ? await gate.read(context, check, get) : get();
+      success = true;
+      return response;
+    } finally {
+      meters.server.requests.observe(kind, success, (clock.monotonic() - begun) / 1000);
+    }
   }
 }

@@ -2,15 +2,13 @@
 import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
 import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
 import type { RequestContext } from "./api.ts";
+import { askLeader } from "./ask-leader.ts";
 import { checkQuota, throughRaft } from "./kv-requests.ts";
 import type { MemberParts } from "./member-parts.ts";
-import { electionTicks, requestTimeoutMs } from "./options.ts";
 import { NotPrimary } from "./peer-http.ts";
 
 /** wait for what is committed to be applied */
 const APPLY_TIMEOUT_MS = 1000;
-/** pause before a leader that did not answer is asked again */
-const RETRY_MS = 50;
 
 /** etcd has no name for it on the wire. */
 function notPrimary(): StatusError {
@@ -37,10 +35,11 @@ export class LeaseRequests {
 
   /** @returns TTL, seconds. @throws EtcdError LeaseNotFound, a timeout */
   async renew(id: bigint, context: RequestContext): Promise<number> {
-    const { gate } = this.parts;
+    const { gate, options, state } = this.parts;
     if (this.parts.standing.isLeader) {
       if (!(await this.parts.leadership.ensure())) throw notPrimary();
-      await this.waitApplied();
+      // the grant of a lease that is unknown may be among what is not applied yet
+      if (options.gates.FastLeaseKeepAlive !== true || state.lessor.lookup(id) === undefined) await this.waitApplied();
       if (gate.enabled) await gate.checkRenewal(id, context);
       try {
         return await this.renewHere(id);
@@ -49,7 +48,7 @@ export class LeaseRequests {
       }
     }
     if (gate.enabled) await gate.checkRenewal(id, context);
-    return this.askLeader((url, timeoutMs) => this.parts.calls.renewLease(url, id, timeoutMs));
+    return askLeader(this.parts, (url, timeoutMs) => this.parts.calls.renewLease(url, id, timeoutMs));
   }
 
   /** As the primary lessor. @throws NotPrimary; EtcdError LeaseNotFound */
@@ -84,7 +83,7 @@ export class LeaseRequests {
         throw error;
       }
     }
-    return this.askLeader((url, timeoutMs) => this.parts.calls.leaseTimeToLive(url, request.ID, request.keys, timeoutMs));
+    return askLeader(this.parts, (url, timeoutMs) => this.parts.calls.leaseTimeToLive(url, request.ID, request.keys, timeoutMs));
   }
 
   /** As the primary lessor; undefined where there is no such lease. @throws NotPrimary */
@@ -112,36 +111,5 @@ export class LeaseRequests {
 
   private async waitApplied(): Promise<void> {
     if (!(await this.parts.applying.reaches(this.parts.standing.committed, APPLY_TIMEOUT_MS))) throw new EtcdError("TimeoutWaitAppliedIndex");
-  }
-
-  /** Asks the leader until it answers, an answer that counts, or the time is over. */
-  private async askLeader<T>(ask: (url: string, timeoutMs: number) => Promise<T>): Promise<T> {
-    const { options, clock, log } = this.parts;
-    const deadline = clock.monotonic() + requestTimeoutMs(options);
-    for (;;) {
-      const urls = await this.leaderUrls(deadline);
-      for (const url of urls) {
-        try {
-          return await ask(url, Math.max(1, deadline - clock.monotonic()));
-        } catch (error) {
-          if (error instanceof EtcdError) throw error;
-          log.debug("the leader did not answer about a lease", { url, error: (error as Error).message });
-        }
-      }
-      await this.parts.standing.pause(RETRY_MS);
-      if (this.parts.standing.stopping.aborted) throw new EtcdError("Stopped");
-      if (clock.monotonic() >= deadline) throw new EtcdError("Timeout");
-    }
-  }
-
-  private async leaderUrls(deadline: number): Promise<readonly string[]> {
-    const { state, clock, options, transport } = this.parts;
-    for (;;) {
-      const leader = state.cluster.member(this.parts.standing.lead);
-      if (leader !== undefined) return transport.isCut(leader.id) ? [] : leader.peerUrls;
-      if (clock.monotonic() >= deadline) throw new EtcdError("NoLeader");
-      await this.parts.standing.pause(electionTicks(options) * options.heartbeatMs);
-      if (this.parts.standing.stopping.aborted) throw new EtcdError("Stopped");
-    }
   }
 }

@@ -117,7 +117,7 @@ export class MaintenanceRequests {
       case pb.DowngradeRequest_DowngradeAction.CANCEL:
         // etcd tells its log alone when there is nothing to cancel
         await this.cancelDowngrade().catch((error: unknown) => {
-          if (!(error instanceof EtcdError)) throw error;
+          if (!(error instanceof StatusError)) throw error;
           log.warn("failed to cancel downgrade", { error: error.message });
         });
         break;

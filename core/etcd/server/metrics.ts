@@ -9,7 +9,7 @@ import { NONE } from "../raft/index.ts";
 import type { MetricSample } from "./api.ts";
 import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
-import { SERVER_VERSION } from "./options.ts";
+import { BETA_GATES, SERVER_VERSION } from "./options.ts";
 
 type Labels = MetricSample["labels"];
 
@@ -37,7 +37,7 @@ function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   if (clusterVersion !== undefined) yield one("etcd_cluster_version", 1, { cluster_version: clusterVersion.split(".").slice(0, 2).join(".") });
   // the gates that switch a whole stage on are never on by themselves
   for (const [name, on] of [["AllAlpha", false], ["AllBeta", false], ...Object.entries(options.gates)] as const)
-    yield one("etcd_server_feature_enabled", on ? 1 : 0, { name, stage: name === "AllBeta" || name === "TxnModeWriteWithSharedBuffer" ? "BETA" : "ALPHA" });
+    yield one("etcd_server_feature_enabled", on ? 1 : 0, { name, stage: name === "AllBeta" || BETA_GATES.includes(name) ? "BETA" : "ALPHA" });
   yield one("etcd_server_leader_changes_seen_total", standing.leaderChanges);
   yield one("etcd_server_learner_promote_successes", server.learnersPromoted);
   for (const [Reason, value] of server.promotionsFailed) yield one("etcd_server_learner_promote_failures", value, { Reason });
@@ -54,10 +54,9 @@ function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   yield one("etcd_server_slow_apply_total", applying.slow);
   yield one("etcd_server_quota_backend_bytes", Number.isFinite(state.quota.bytes) ? state.quota.bytes : 0);
   yield one("etcd_debugging_auth_revision", state.auth.revision);
-  for (const [key, histogram] of server.applied) {
-    const [op = "", success = ""] = key.split(" ");
-    yield spread("etcd_server_apply_duration_seconds", histogram, { op, success, version: "v3" });
-  }
+  for (const [op, success, histogram] of server.applied) yield spread("etcd_server_apply_duration_seconds", histogram, { op, success, version: "v3" });
+  for (const [kind, success, histogram] of server.requests)
+    yield spread("etcd_server_request_duration_seconds", histogram, { success, type: kind[0]!.toUpperCase() + kind.slice(1) });
   if (server.rangeFailed.count > 0) yield spread("etcd_server_range_duration_seconds", server.rangeFailed, { success: "false" });
   if (server.range.count > 0) yield spread("etcd_server_range_duration_seconds", server.range, { success: "true" });
   yield one("etcd_debugging_lease_granted_total", leases.granted);

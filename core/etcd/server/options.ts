@@ -68,6 +68,9 @@ export interface MemberOptions {
   readonly bootstrapDefragThresholdBytes: number;
 }
 
+/** Feature gates that are beta; the others are alpha. */
+export const BETA_GATES: readonly string[] = ["TxnModeWriteWithSharedBuffer", "FastLeaseKeepAlive"];
+
 export type AutoCompaction = { readonly mode: "periodic"; readonly retentionMs: number } | { readonly mode: "revision"; readonly retention: number };
 
 /** What this program says it is to clients, peers and in Status. */

@@ -10,8 +10,8 @@ export function memberPeerHttp({ leases, cluster, maintenance }: MemberServer, {
     {
       clusterId,
       membersJson: () => encodeMembers(state.cluster.members()),
-      promote: async (id, token) => {
-        await cluster.promote({ ID: id }, { signal: standing.stopping, token });
+      promote: async (id, token, signal) => {
+        await cluster.promote({ ID: id }, { signal, token });
       },
       versions: () => ({
         etcdserver: SERVER_VERSION,

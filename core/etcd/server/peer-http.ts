@@ -22,7 +22,7 @@ export interface PeerHttpHost {
   /** JSON array, ids as exact numbers */
   membersJson(): string;
   /** @throws EtcdError */
-  promote(id: bigint, token: string | undefined): Promise<void>;
+  promote(id: bigint, token: string | undefined, signal: AbortSignal): Promise<void>;
   versions(): { readonly etcdserver: string; readonly etcdcluster: string; readonly storage: string };
   /** @throws EtcdError Compacted, FutureRevision */
   hashKv(revision: number): Promise<PeerHashKv>;
@@ -124,8 +124,10 @@ export class PeerHttp {
       refuse(response, 404, `member ${text} not found in cluster`);
       return;
     }
+    const gone = new AbortController();
+    response.once("close", () => gone.abort());
     try {
-      await this.host.promote(BigInt(text), request.headers.authorization);
+      await this.host.promote(BigInt(text), request.headers.authorization, gone.signal);
     } catch (error) {
       this.log.warn("failed to promote a member", { "member-id": hex(BigInt(text)), error: (error as Error).message });
       this.refusePromotion(response, error as Error);

@@ -5,17 +5,20 @@
  */
 import { AscendingMap } from "../../ground/platform/ascending-map.ts";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { ServerMeters } from "../../ground/platform/meters.ts";
 import type { AuthInfo } from "../auth/tokens.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
 import { ConfChange, type Entry, EntryType } from "../../ground/proto/gen/raftpb.ts";
 import type { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
 import { type Asker, type Proposal, ProposalQueueFull, type RaftLoop } from "./raft-loop.ts";
-import { encodeRequest } from "./request-bytes.ts";
+import { encodeRequest, kindOf } from "./request-bytes.ts";
 import { type RequestIds, sequenceOf } from "./request-ids.ts";
 import { type Telemetry, describeRequest } from "./telemetry.ts";
 
 /** Entries that may be committed and not applied before new requests are refused. */
 const GAP_MAX = 5000;
+/** The same for revocations that go first: leases that cannot expire keep their keys, which adds to the load. */
+const PRIORITY_GAP_MAX = 2 * GAP_MAX;
 /** Timeouts are looked for so often while somebody waits, ms: they need not be exact, and one timer serves all. */
 const SWEEP_MS = 250;
 
@@ -23,7 +26,10 @@ export interface ProposalsParts {
   readonly ids: RequestIds;
   readonly clock: Clock;
   readonly telemetry: Telemetry;
+  readonly meters: ServerMeters;
   readonly timeoutMs: number;
+  /** the gate PriorityRequest */
+  readonly revocationsFirst: boolean;
   readonly maxRequestBytes: number;
   /** committed minus applied */
   readonly gap: () => number;
@@ -33,11 +39,12 @@ export interface ProposalsParts {
 
 /** Who waits for an entry to be applied here. One object for each, and no functions of its own: it is made with every put. */
 class Waiter<T> implements Proposal {
-  cancelled = false;
   constructor(
     private readonly proposals: Proposals<T>,
     readonly id: bigint,
     readonly entry: Entry,
+    /** "leaseGrant"; undefined: a change of members */
+    readonly kind: string | undefined,
     readonly asker: Asker | undefined,
     /** monotonic ms */
     readonly begun: number,
@@ -75,12 +82,13 @@ export class Proposals<T> {
    * @param info who asks; undefined: nobody, or auth is off
    * @param asker the call that waits; undefined: the member's own request
    * @returns the result of the apply on this member
-   * @throws EtcdError TooManyRequests, RequestTooLarge, Stopped, a timeout; RaftError "raft proposal dropped"
+   * @throws EtcdError TooManyRequests, RequestTooLarge, Stopped, a timeout; StatusError DeadlineExceeded where no leader came; RaftError "raft proposal dropped"
    */
   propose(request: Partial<InternalRaftRequest>, info?: AuthInfo, asker?: Asker): Promise<T> {
     const { parts } = this;
     if (this.stopped || this.loop === undefined) return Promise.reject(new EtcdError("Stopped"));
-    if (parts.gap() > GAP_MAX) return Promise.reject(new EtcdError("TooManyRequests"));
+    const kind = kindOf(request);
+    if (parts.gap() > (parts.revocationsFirst && kind === "leaseRevoke" ? PRIORITY_GAP_MAX : GAP_MAX)) return Promise.reject(new EtcdError("TooManyRequests"));
     const id = parts.ids.next();
     const data = encodeRequest({ ID: id, username: info?.username ?? "", authRevision: info?.revision ?? 0 }, request);
     if (data.length > parts.maxRequestBytes) return Promise.reject(new EtcdError("RequestTooLarge"));
@@ -90,12 +98,13 @@ export class Proposals<T> {
       told = `${operation} ${key}`;
       parts.telemetry.request("received", id, operation, key);
     }
-    return this.enter(id, EntryType.EntryNormal, data, told, asker);
+    return this.enter(id, EntryType.EntryNormal, data, kind, told, asker);
   }
 
-  proposeConfChange(change: ConfChange): Promise<T> {
+  /** It has no time limit but that of who asks (server.go, configure). */
+  proposeConfChange(change: ConfChange, asker: Asker): Promise<T> {
     const id = this.parts.ids.next();
-    return this.enter(id, EntryType.EntryConfChange, ConfChange.encode({ ...change, id }), undefined);
+    return this.enter(id, EntryType.EntryConfChange, ConfChange.encode({ ...change, id }), undefined, undefined, asker);
   }
 
   /** The entry with this id was applied: answers whoever waits for it here. */
@@ -103,6 +112,7 @@ export class Proposals<T> {
     const waiter = this.take(id);
     if (waiter === undefined) return;
     if (waiter.told !== undefined) this.tell("answered", id, waiter.told);
+    this.measure(waiter, true);
     waiter.resolve(value);
   }
 
@@ -111,6 +121,7 @@ export class Proposals<T> {
     if (waiter === undefined) return;
     this.failed++;
     if (waiter.told !== undefined) this.tell("failed", id, waiter.told, error.message);
+    this.measure(waiter, false);
     waiter.reject(error);
   }
 
@@ -133,12 +144,12 @@ export class Proposals<T> {
     return waiter;
   }
 
-  private enter(id: bigint, type: Entry["type"], data: Buffer, told: string | undefined, asker?: Asker): Promise<T> {
+  private enter(id: bigint, type: Entry["type"], data: Buffer, kind: string | undefined, told: string | undefined, asker?: Asker): Promise<T> {
     const { loop } = this;
     if (this.stopped || loop === undefined) return Promise.reject(new EtcdError("Stopped"));
     const begun = this.parts.clock.monotonic();
     return new Promise<T>((resolve, reject) => {
-      const waiter = new Waiter<T>(this, id, { term: 0, index: 0, type, data }, asker, begun, told, resolve, reject);
+      const waiter = new Waiter<T>(this, id, { term: 0, index: 0, type, data }, kind, asker, begun, told, resolve, reject);
       this.waiters.set(sequenceOf(id), waiter);
       if (this.sweep === undefined) this.scheduleSweep();
       try {
@@ -148,6 +159,10 @@ export class Proposals<T> {
         this.fail(id, error instanceof ProposalQueueFull ? new EtcdError("TooManyRequests", { cause: error }) : (error as Error));
       }
     });
+  }
+
+  private measure({ kind, begun }: Waiter<T>, success: boolean): void {
+    if (kind !== undefined) this.parts.meters.requests.observe(kind, success, (this.parts.clock.monotonic() - begun) / 1000);
   }
 
   private tell(step: "proposed" | "answered" | "failed", id: bigint, told: string, error?: string): void {
@@ -162,8 +177,10 @@ export class Proposals<T> {
       // all have the same time to live, so the oldest come first
       for (const waiter of this.waiters.all()) {
         if (waiter.begun + this.parts.timeoutMs > now) break;
-        waiter.cancelled = true;
-        this.fail(waiter.id, this.parts.timeoutError(waiter.begun));
+        if (waiter.entry.type === EntryType.EntryConfChange && waiter.asker?.signal.aborted === false) continue;
+        // etcd's timeouts say that a request may still happen; one that raft never took ends in the words of Go's context
+        const neverProposed = this.loop!.withdraw(waiter);
+        this.fail(waiter.id, neverProposed ? new StatusError(Code.DeadlineExceeded, "context deadline exceeded") : this.parts.timeoutError(waiter.begun));
       }
       if (this.waiters.size > 0) this.scheduleSweep();
     });

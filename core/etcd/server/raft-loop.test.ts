@@ -146,7 +146,7 @@ describe("raft loop", () => {
       throw error;
     };
     const entry = { term: 0, index: 0, type: EntryType.EntryNormal, data: Buffer.from(text) };
-    member.loop.propose({ entry, asker, cancelled: false, dropped });
+    member.loop.propose({ entry, asker, dropped });
   };
 
   it("three members apply the same entries in the same order, proposed on any of them, also before there is a leader", async () => {

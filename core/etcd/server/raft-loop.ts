@@ -90,8 +90,6 @@ export interface Proposal {
    * Propose waits with the call's context).
    */
   readonly asker: Asker | undefined;
-  /** taken back: it counts as long as it waits for a leader */
-  readonly cancelled: boolean;
   /** Told when raft refuses it for good; not when it is only lost on the way. */
   dropped(error: Error): void;
 }
@@ -99,7 +97,6 @@ export interface Proposal {
 /** Sent on by a follower: its client waits there until the news of its commit come. */
 class ForeignProposal implements Proposal {
   readonly asker = undefined;
-  readonly cancelled = false;
   constructor(readonly entry: Entry) {}
   dropped(): void {
     // the follower's client asks again
@@ -258,6 +255,13 @@ export class RaftLoop {
     this.wake();
   }
 
+  /** Takes back what still waits for a leader. @returns false: raft has it, and it may yet be committed */
+  withdraw(proposal: Proposal): boolean {
+    const at = this.waiting.indexOf(proposal);
+    if (at >= 0) this.waiting.splice(at, 1);
+    return at >= 0;
+  }
+
   readIndex(context: Buffer): void {
     if (this.stopped) return;
     this.guarded(() => this.node.readIndex(context));
@@ -380,11 +384,9 @@ export class RaftLoop {
       let bytes = 0;
       for (; from < all.length && bytes < PROPOSAL_BYTES; from++) {
         const proposal = all[from]!;
-        if (proposal.cancelled) continue;
         batch.push(proposal);
         bytes += proposal.entry.data?.length ?? 0;
       }
-      if (batch.length === 0) continue;
       try {
         this.node.proposeBatch(batch.map(({ entry }) => entry));
         if (batch.some((proposal) => proposal instanceof ForeignProposal)) this.awaited = this.node.lastIndex;

@@ -14,24 +14,28 @@ const kinds = new Map<string, Kind>();
 for (const { no, key, message } of InternalRaftRequest.fields) if (message !== undefined) kinds.set(key, { tag: no * 8 + 2, codec: message() });
 const headerTag = kinds.get("header")!.tag;
 
+/** The one field that is set, "leaseGrant". */
+export function kindOf(request: Partial<InternalRaftRequest>): keyof InternalRaftRequest {
+  let name: keyof InternalRaftRequest;
+  for (name in request) if (request[name] !== undefined) return name;
+  throw new Error("a request without a kind");
+}
+
 /** The same bytes as `InternalRaftRequest.encode`. @param request with one kind set, and neither header nor id */
 export function encodeRequest(header: RequestHeader, request: Partial<InternalRaftRequest>): Buffer {
   const headerBytes = RequestHeader.size(header);
-  for (const name in request) {
-    const message = request[name as keyof InternalRaftRequest];
-    if (message === undefined) continue;
-    const { tag, codec } = kinds.get(name)!;
-    const messageBytes = codec.size(message);
-    const writer = new Writer(Buffer.allocUnsafe(sizeUint(headerTag) + sizeDelimited(headerBytes) + sizeUint(tag) + sizeDelimited(messageBytes)));
-    const put = <T>(fieldTag: number, bytes: number, type: Codec<T>, field: T): void => {
-      writer.uint(fieldTag);
-      writer.uint(bytes);
-      type.write(field, writer);
-    };
-    if (tag < headerTag) put(tag, messageBytes, codec, message);
-    put(headerTag, headerBytes, RequestHeader, header);
-    if (tag > headerTag) put(tag, messageBytes, codec, message);
-    return writer.buffer;
-  }
-  throw new Error("a request without a kind");
+  const name = kindOf(request);
+  const message = request[name];
+  const { tag, codec } = kinds.get(name)!;
+  const messageBytes = codec.size(message);
+  const writer = new Writer(Buffer.allocUnsafe(sizeUint(headerTag) + sizeDelimited(headerBytes) + sizeUint(tag) + sizeDelimited(messageBytes)));
+  const put = <T>(fieldTag: number, bytes: number, type: Codec<T>, field: T): void => {
+    writer.uint(fieldTag);
+    writer.uint(bytes);
+    type.write(field, writer);
+  };
+  if (tag < headerTag) put(tag, messageBytes, codec, message);
+  put(headerTag, headerBytes, RequestHeader, header);
+  if (tag > headerTag) put(tag, messageBytes, codec, message);
+  return writer.buffer;
 }

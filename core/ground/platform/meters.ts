@@ -61,6 +61,29 @@ export class DiskMeters {
   readonly receivedSave = new Histogram(exponentialBounds(0.1, 2, 10));
 }
 
+/** Durations by the kind of request, and by whether it went well. */
+class RequestTimes {
+  private readonly succeeded = new Map<string, Histogram>();
+  private readonly failed = new Map<string, Histogram>();
+
+  constructor(private readonly bounds: readonly number[]) {}
+
+  observe(kind: string, success: boolean, seconds: number): void {
+    const byKind = success ? this.succeeded : this.failed;
+    let histogram = byKind.get(kind);
+    if (histogram === undefined) {
+      histogram = new Histogram(this.bounds);
+      byKind.set(kind, histogram);
+    }
+    histogram.observe(seconds);
+  }
+
+  *[Symbol.iterator](): IterableIterator<readonly [kind: string, success: string, Histogram]> {
+    for (const [kind, histogram] of this.failed) yield [kind, "false", histogram];
+    for (const [kind, histogram] of this.succeeded) yield [kind, "true", histogram];
+  }
+}
+
 export class ServerMeters {
   slowReadIndexes = 0;
   heartbeatFailures = 0;
@@ -69,25 +92,16 @@ export class ServerMeters {
   readonly promotionsFailed = new Map<string, number>();
   /** received snapshots being applied */
   applyingSnapshots = 0;
-  /** by operation and success, "Put true" */
-  readonly applied = new Map<string, Histogram>();
+  /** by operation as etcd names it, "LeaseGrant" */
+  readonly applied = new RequestTimes(exponentialBounds(0.0001, 2, 20));
+  /** from a request to its answer, by its field in an entry, "leaseGrant" */
+  readonly requests = new RequestTimes(exponentialBounds(0.001, 2, 14));
   /** ranges read for clients */
   readonly range = new Histogram(exponentialBounds(0.0001, 2, 20));
   readonly rangeFailed = new Histogram(exponentialBounds(0.0001, 2, 20));
 
   promotionFailed(reason: string): void {
     this.promotionsFailed.set(reason, (this.promotionsFailed.get(reason) ?? 0) + 1);
-  }
-
-  /** @param operation as etcd names it, "LeaseGrant" */
-  observeApply(operation: string, success: boolean, seconds: number): void {
-    const key = success ? `${operation} true` : `${operation} false`;
-    let histogram = this.applied.get(key);
-    if (histogram === undefined) {
-      histogram = new Histogram(exponentialBounds(0.0001, 2, 20));
-      this.applied.set(key, histogram);
-    }
-    histogram.observe(seconds);
   }
 }
 

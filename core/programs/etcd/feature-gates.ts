@@ -1,9 +1,7 @@
 /** --feature-gates: NAME=BOOL, comma separated (pkg/featuregate), and the old flags that became gates. */
+import { BETA_GATES } from "../../etcd/server/options.ts";
 import { featureGates, gateFlags } from "./flag-table.ts";
 import { ValueError, parseBool } from "./values.ts";
-
-/** Gates that are beta; the others are alpha. */
-const beta = ["TxnModeWriteWithSharedBuffer"];
 
 /** @throws ValueError in etcd's words */
 export function parseGates(text: string): ReadonlyMap<string, boolean> {
@@ -37,8 +35,8 @@ export function gatesOf(values: Values): Record<string, boolean> {
   const gates: Record<string, boolean> = { ...featureGates };
   const given = parseGates(values.text("feature-gates"));
   for (const [group, members] of [
-    ["AllAlpha", Object.keys(gates).filter((name) => !beta.includes(name))],
-    ["AllBeta", beta],
+    ["AllAlpha", Object.keys(gates).filter((name) => !BETA_GATES.includes(name))],
+    ["AllBeta", BETA_GATES],
   ] as const) {
     const value = given.get(group);
     // what is named by itself is not touched by its group

@@ -251,6 +251,9 @@ export const featureGates: Readonly<Record<string, boolean>> = {
   LeaseCheckpointPersist: false,
   SetMemberLocalAddr: false,
   TxnModeWriteWithSharedBuffer: true,
+  // of 3.7, where the first is on: a 3.6 does neither unless it is asked to
+  FastLeaseKeepAlive: false,
+  PriorityRequest: false,
 };
 
 /** Flags from before v3 that etcd takes and ignores without a word. */

@@ -225,6 +225,7 @@ export class Operator {
       if (world.timeline.now > end) throw new Violation("progress", `${what}: not within ${patienceMs / 1000} s: ${last}`);
       const [server] = world.hosts.flatMap(({ member }) => member ?? []).sort(() => world.random.float() - 0.5);
       let over = server === undefined;
+      const patience = new AbortController();
       if (server !== undefined) {
         world.note(undefined, `${what}, says the operator to ${server.name}`);
         const tell = (text: string): void => {
@@ -232,12 +233,13 @@ export class Operator {
           world.note(undefined, `${what}: ${text}`);
           over = true;
         };
-        call(server, { signal: new AbortController().signal, token: undefined, commonName: "root" }).then(
+        call(server, { signal: patience.signal, token: undefined, commonName: "root" }).then(
           () => tell("answered"),
           (error: Error) => tell(error.message),
         );
       }
       await this.wait(() => over || done(), 8000);
+      patience.abort();
       if (!done()) await this.wait(done, 1000);
     }
   }

@@ -1,5 +1,5 @@
 /**
- * Every metric that an etcd 3.6 member may show, with its type and help as etcd tells them (etcd tests/e2e/metrics_test.go and
+ * Every metric that an etcd 3.6 or 3.7 member may show, with its type and help as etcd tells them (etcd tests/e2e/metrics_test.go and
  * the collectors of Prometheus' Go client): what is sampled elsewhere takes its help from here, and what nobody samples
  * stands here as 0, so that a dashboard finds its series.
  */
@@ -112,6 +112,7 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
   etcd_server_quota_backend_bytes: ["gauge", "Current backend storage quota size in bytes."],
   etcd_server_range_duration_seconds: ["histogram", "The latency distributions of txn.Range"],
   etcd_server_read_indexes_failed_total: ["counter", "The total number of failed read indexes seen."],
+  etcd_server_request_duration_seconds: ["histogram", "Response latency distribution in seconds for each type."],
   etcd_server_slow_apply_total: ["counter", "The total number of slow apply requests (likely overloaded from slow disk)."],
   etcd_server_slow_read_indexes_total: ["counter", "The total number of pending read indexes not in sync with leader's or timed out read index requests."],
   etcd_server_snapshot_apply_in_progress_total: ["gauge", "1 if the server is applying the incoming snapshot. 0 if none."],

@@ -11,6 +11,8 @@ import type { V2AuthStore } from "./auth-store.ts";
 const MEMBERS = "/v2/members";
 /** A member's description is a few URLs. */
 const BODY_BYTES_MAX = 64 * 1024;
+/** A change of members waits as long as its caller, and those of v2 have no deadline of their own: etcd's default for requests. */
+const CHANGE_MS = 7000;
 const JSON_TYPE = "application/json";
 
 interface MemberView {
@@ -61,7 +63,10 @@ function view(member: pb.Member): MemberView {
 }
 
 function contextOf(exchange: HttpExchange): RequestContext {
-  return { signal: exchange.signal, token: undefined };
+  const over = new AbortController();
+  exchange.signal.addEventListener("abort", () => over.abort(), { once: true });
+  setTimeout(() => over.abort(), CHANGE_MS).unref();
+  return { signal: over.signal, token: undefined };
 }
 
 async function serveMembers(exchange: HttpExchange, server: EtcdServer): Promise<void> {
