@@ -49,6 +49,8 @@ export class LabCluster implements Cluster {
     const host = this.lab.machine(member);
     // systemd gives up a unit that starts too often; a test may do it in a loop
     host.services.resetFailed(host.memberUnit);
+    // the watches of a test would hold the member for seven seconds
+    host.send({ type: "hurry" });
     await host.restartMember();
     await this.until("serve", () => host.isHealthy(HEALTH_MS));
   }

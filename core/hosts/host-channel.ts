@@ -67,7 +67,7 @@ export class HostChannel implements MemberChannel {
     this.close();
     try {
       const tls = dialerOf(access, files, ["h2"]);
-      const channel = connect(access.url, { ...this.options, ...(tls === undefined ? {} : { tls }) });
+      const channel = connect(access.url, { ...this.options, leavesOnGoaway: true, ...(tls === undefined ? {} : { tls }) });
       channel.onIdle = () => this.onIdle?.();
       this.open = { name, channel };
       return channel;

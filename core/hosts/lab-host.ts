@@ -324,6 +324,7 @@ export class LabHostMachine implements ShellHost {
 
   /** @param graceMs how long each process may take to end; 0 kills at once */
   async close(graceMs: number): Promise<void> {
+    this.send({ type: "hurry" });
     await this.services.close(graceMs);
     await this.kubeadm?.close(graceMs);
     await this.endPrograms(graceMs);

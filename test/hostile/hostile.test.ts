@@ -82,7 +82,7 @@ describe("garbage", () => {
   });
 
   it("HTTP/1 with headers that do not end, on every port", async () => {
-    const endless = Buffer.from(`GET /health HTTP/1.1\r\n${Array.from({ length: 3000 }, (_, index) => `x-${index}: ${"y".repeat(100)}\r\n`).join("")}`);
+    const endless = Buffer.from(`GET /health HTTP/1.1\r\n${Array.from({ length: 12_000 }, (_, index) => `x-${index}: ${"y".repeat(100)}\r\n`).join("")}`);
     for (const port of [member.plan.clientPort, member.plan.peerPort, metricsPort]) await throwAt(port, endless);
   });
 });

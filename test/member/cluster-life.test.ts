@@ -199,7 +199,9 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
         await answers[0];
         const stopped = member!.stop("SIGTERM");
         const settled = await Promise.allSettled(answers);
-        // ours says why at once; real etcd waits for it for seven seconds and then cuts the connection. Both are Unavailable to a client, which
+        // as a lab that is closed; else it waits seven seconds for the watch
+        if (!real) member!.tell({ type: "hurry" });
+        // ours says why, and real etcd cuts the connection. Both are Unavailable to a client, which
         // resumes its watch after that and not after an end without an error
         expect(
           await responses.next().then(

@@ -162,7 +162,7 @@ const nospace: Doing = async (_planned, ground) => {
     mended: async () => {
       if ((await eyes.alarms()).some((one) => one.alarm === "NOSPACE")) return false;
       const statuses = await Promise.all(ground.hosts.map((host) => eyes.status(host)));
-      return statuses.every((status) => status === undefined || status.quota === 0 || status.dbSize < ROOM * status.quota);
+      return statuses.every((status) => status === undefined || status.quota <= 0 || status.dbSize < ROOM * status.quota);
     },
     byOthers: undefined,
   };

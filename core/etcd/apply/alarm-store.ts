@@ -6,6 +6,8 @@ const noValue = Buffer.alloc(0);
 
 export class AlarmStore {
   private raised = new Map<string, AlarmMember>();
+  /** that were raised at some time since the start */
+  private readonly past = new Map<string, AlarmMember>();
   private backend: Backend;
 
   constructor(backend: Backend) {
@@ -15,6 +17,7 @@ export class AlarmStore {
 
   restore(backend: Backend): void {
     this.backend = backend;
+    for (const [name, alarm] of this.raised) this.past.set(name, alarm);
     this.raised = new Map();
     for (const { key } of backend.entries("alarm")) {
       const alarm = AlarmMember.decode(key);
@@ -25,6 +28,11 @@ export class AlarmStore {
   /** @param type NONE: all */
   list(type: number): AlarmMember[] {
     return [...this.raised.values()].filter((alarm) => type === AlarmType.NONE || alarm.alarm === type);
+  }
+
+  /** With those that are over: a gauge that vanishes does not say that all is well again. */
+  seen(): (AlarmMember & { readonly raised: boolean })[] {
+    return [...new Map([...this.past, ...this.raised])].map(([name, alarm]) => ({ ...alarm, raised: this.raised.has(name) }));
   }
 
   isRaised(type: number): boolean {
@@ -45,6 +53,7 @@ export class AlarmStore {
   deactivate(memberID: bigint, type: number): AlarmMember | undefined {
     const alarm = this.raised.get(nameOf(memberID, type));
     if (alarm === undefined) return undefined;
+    this.past.set(nameOf(memberID, type), alarm);
     this.raised.delete(nameOf(memberID, type));
     this.backend.delete("alarm", AlarmMember.encode(alarm));
     return alarm;

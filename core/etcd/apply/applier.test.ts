@@ -282,7 +282,7 @@ describe("alarms and quota", () => {
     expect(of({ leaseGrant: pb.LeaseGrantRequest.create({}) })).toBe(64);
     expect(of(txn({ success: [putOp("a"), txnOp({ success: [putOp("a")] })], failure: [putOp("a")] }))).toBe(2 * 258);
     expect(of(txn({ success: [getOp("a"), delOp("a")] }))).toBe(0);
-    expect([new Quota(0).bytes, new Quota(-1).bytes]).toEqual([2 ** 31, Number.POSITIVE_INFINITY]);
+    expect([new Quota(0).bytes, new Quota(-1).bytes]).toEqual([2 ** 31, -1]);
   });
 });
 

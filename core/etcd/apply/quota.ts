@@ -8,18 +8,18 @@ const LEASE_BYTES = 64;
 const KEY_BYTES = 256;
 
 export class Quota {
-  /** bytes; infinite when switched off */
+  /** bytes; negative when switched off */
   readonly bytes: number;
 
   /** @param configured 0: the default of 2 GiB; negative: off */
   constructor(configured: number) {
-    this.bytes = configured < 0 ? Number.POSITIVE_INFINITY : configured === 0 ? DEFAULT_QUOTA_BYTES : configured;
+    this.bytes = configured === 0 ? DEFAULT_QUOTA_BYTES : configured;
   }
 
   /** Whether a request still fits. What adds nothing always does. */
   fits(backend: Backend, request: Pick<InternalRaftRequest, "put" | "txn" | "leaseGrant">): boolean {
     const cost = requestCost(request);
-    return cost === 0 || backend.size() + cost < this.bytes;
+    return cost === 0 || this.bytes < 0 || backend.size() + cost < this.bytes;
   }
 }
 

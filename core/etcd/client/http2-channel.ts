@@ -32,6 +32,8 @@ export interface ChannelOptions {
   readonly keepaliveTimeoutMs?: number;
   /** also while no call runs; absent: yes */
   readonly keepaliveWithoutCalls?: boolean;
+  /** A member that stops waits seconds for calls that go on, as watches do. With this they fail as Unavailable soon after it says GOAWAY. */
+  readonly leavesOnGoaway?: boolean;
   /** largest request, bytes; etcd's client: 2 MiB */
   readonly sendBytesMax?: number;
   /** largest response, bytes; etcd's client: no bound but int32 */
@@ -41,6 +43,8 @@ export interface ChannelOptions {
 type AnyMethod = MethodInfo<never, never> | MethodInfo;
 
 const NO_METADATA: Readonly<Record<string, string>> = {};
+/** What `leavesOnGoaway` gives answers that are on their way, ms. */
+const LEAVE_MS = 50;
 
 export class Http2Channel implements MemberChannel {
   readonly endpoint: string;
@@ -51,6 +55,8 @@ export class Http2Channel implements MemberChannel {
   private readonly sendBytesMax: number;
   private readonly receiveBytesMax: number;
   private session: Http2Session | undefined;
+  /** that take no more calls, and still carry some */
+  private readonly draining = new Set<Http2Session>();
   private dialling: Promise<Http2Session> | undefined;
   private abandonDial: (() => void) | undefined;
   private closed = false;
@@ -107,6 +113,7 @@ export class Http2Channel implements MemberChannel {
     const session = this.session;
     this.session = undefined;
     session?.destroy();
+    for (const old of this.draining) old.destroy();
   }
 
   private begin<Request, Response>(method: MethodInfo<Request, Response>, options: CallOptions): Http2Call<Request, Response> {
@@ -199,8 +206,13 @@ export class Http2Channel implements MemberChannel {
         this.session = session;
         ready(session);
       },
-      onDraining: () => this.forget(session),
+      onDraining: () => {
+        this.draining.add(session);
+        if (this.options.leavesOnGoaway === true) setTimeout(() => session.destroy(), LEAVE_MS).unref();
+        this.forget(session);
+      },
       onEnd: (error) => {
+        this.draining.delete(session);
         this.forget(session);
         fail(error);
       },

@@ -58,7 +58,7 @@ export class ProxyMetrics {
       const labels = { grpc_method: counters.method, grpc_service: counters.service, grpc_type: counters.type };
       yield { name: "grpc_server_started_total", labels, value: counters.started };
       if (counters.received > 0) yield { name: "grpc_server_msg_received_total", labels, value: counters.received };
-      if (counters.sent > 0) yield { name: "grpc_server_msg_sent_total", labels, value: counters.sent };
+      if (counters.answers > 0) yield { name: "grpc_server_msg_sent_total", labels, value: counters.answers };
       for (const name of CODE_NAMES) {
         const handled = counters.handled[Code[name]]!;
         if (handled > 0) yield { name: "grpc_server_handled_total", labels: { grpc_code: name, ...labels }, value: handled };

@@ -8,8 +8,8 @@ import { TLSSocket } from "node:tls";
 import type { TlsGate } from "../../ground/tls/tls-gate.ts";
 import { PREFACE } from "../../ground/h2/protocol.ts";
 
-/** A connection that has not said what it is after so long is closed, ms. */
-const SILENCE_MS = 60_000;
+/** A connection may say nothing for as long as it likes; after so long the system looks whether its other end is still there, ms (etcd's). */
+const KEEPALIVE_MS = 30_000;
 
 interface PortHandlers {
   http2(socket: Socket): void;
@@ -45,7 +45,7 @@ export class ClientPort {
   ) {
     this.gate = security.gate?.((socket) => this.greet(socket));
     if (security.held === true) this.held = new Set();
-    this.server = createServer({ noDelay: true }, (socket) => {
+    this.server = createServer({ noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEPALIVE_MS }, (socket) => {
       if (this.held === undefined) this.begin(socket);
       else this.hold(socket, this.held);
     });
@@ -113,10 +113,8 @@ export class ClientPort {
     const giveUp = (): void => {
       socket.destroy();
     };
-    const timer = setTimeout(giveUp, SILENCE_MS);
     let seen: Buffer | undefined;
     const forget = (): void => {
-      clearTimeout(timer);
       this.undecided.delete(socket);
       socket.removeListener("readable", look);
       socket.removeListener("error", giveUp);

@@ -22,6 +22,7 @@ import { addPprof } from "./http/pprof.ts";
 import { addDebugVars, addVersion } from "./http/version.ts";
 import { HandlingTimes } from "./metrics/handling-times.ts";
 import { addMetrics, type MetricSources, Scrapes } from "./metrics/metrics.ts";
+import { WatchTimes } from "./metrics/watch-times.ts";
 import type { CarrierLimits, ServiceTable } from "./service.ts";
 import { RequestStats } from "./request-stats.ts";
 import { ServiceBuilder } from "./service-builder.ts";
@@ -49,6 +50,8 @@ export interface ServeOptions extends ClientListenOptions {
   readonly bound?: readonly ClientListener[];
   /** listen-metrics-urls: /metrics and the health checks alone */
   readonly listenMetricsUrls?: readonly string[];
+  /** clients wait until `release`; the metrics URLs answer at once, or a probe would take a member without a quorum for dead */
+  readonly held?: boolean;
   readonly maxRequestBytes?: number;
   readonly maxTxnOps?: number;
   readonly maxConcurrentStreams?: number;
@@ -84,6 +87,10 @@ export interface ClientService {
   /** host:port (or path) of each listen URL, in their order, with the ports that were given out */
   readonly addresses: readonly string[];
   readonly served: readonly ServedTraffic[];
+  /** Serves the clients that were `held`. */
+  release(): void;
+  /** Takes no more clients and calls, but on the metrics URLs. Resolves when all calls that had begun are over, watches too. */
+  drain(): Promise<void>;
   /** Stops listening, lets unary calls finish, ends streams, closes what is left after two seconds. */
   close(): Promise<void>;
 }
@@ -96,7 +103,8 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
     sendBytesMax: SEND_BYTES_MAX,
     concurrentStreamsMax: options.maxConcurrentStreams ?? 4294967295,
   };
-  const builder = buildServices(server, options, limits);
+  const watchTimes = new WatchTimes();
+  const builder = buildServices(server, options, limits, watchTimes);
   const handling = options.metrics === "extensive" ? new HandlingTimes() : undefined;
   const table = options.traced?.(builder.table) ?? builder.table;
   const routes = routesOf(handling?.measure(table) ?? table);
@@ -106,7 +114,7 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
     onConnectionError: (error, peer) => log.debug("client connection failed", { error: error.message, "remote-addr": peer }),
     ...headerTrace(process.env),
   });
-  const sources: MetricSources = { server, routes, builder, handling, health: [], scrapes: new Scrapes() };
+  const sources: MetricSources = { server, routes, builder, handling, watchTimes, health: [], scrapes: new Scrapes() };
   const common = {
     visitors: options.visitors,
     onDefect: (error: unknown, path: string) => log.warn("HTTP request failed", { path, error: error instanceof Error ? error.message : String(error) }),
@@ -146,7 +154,7 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
       passCommonName(socket, bridged);
       http.accept(bridged);
     };
-  for (const listener of listeners) {
+  const serve = (listener: ClientListener): void => {
     const { traffic } = listener;
     listener.serve({
       http2: traffic.startsWith("grpc")
@@ -154,19 +162,25 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
         : refuse,
       http1: traffic === "metrics" ? (socket) => metricsHttp.accept(socket) : traffic === "grpc" ? refuse : (socket) => http.accept(socket),
     });
-  }
+  };
+  const ofClients = listeners.filter(({ traffic }) => traffic !== "metrics");
+  for (const listener of listeners) if (options.held !== true || listener.traffic === "metrics") serve(listener);
+  const release = (): void => ofClients.forEach(serve);
+  const drain = async (): Promise<void> => {
+    await Promise.all([...ofClients.map((listener) => listener.close()), carrier.drain(), http.drain()]);
+  };
   const served = listeners.flatMap(({ traffic, plain, secure, address }) =>
     [plain, secure].flatMap((on, at): ServedTraffic[] => (on ? [{ traffic, secure: at === 1, address }] : [])),
   );
-  return { addresses: listeners.map(({ address }) => address), served, close };
+  return { addresses: listeners.map(({ address }) => address), served, release, drain, close };
 }
 
-function buildServices(server: EtcdServer, options: ServeOptions, limits: CarrierLimits): ServiceBuilder {
+function buildServices(server: EtcdServer, options: ServeOptions, limits: CarrierLimits, watchTimes: WatchTimes): ServiceBuilder {
   const log = options.log ?? silentLog;
   const builder = new ServiceBuilder(server, options.electionTimeoutMs ?? 1000, new RequestStats(log, options.warningUnaryMs ?? 300));
   addKv(builder, options.maxTxnOps ?? 128);
   addRangeStream(builder, options.maxRequestBytes ?? MAX_REQUEST_BYTES);
-  addWatch(builder, { fragmentBytesMax: limits.receiveBytesMax, progressIntervalMs: options.watchProgressNotifyIntervalMs ?? 600_000 });
+  addWatch(builder, { fragmentBytesMax: limits.receiveBytesMax, progressIntervalMs: options.watchProgressNotifyIntervalMs ?? 600_000 }, watchTimes, log);
   addLease(builder);
   addCluster(builder);
   addAuth(builder);

@@ -33,7 +33,6 @@ export class MaintenanceRequests {
 
   status(): pb.StatusResponse {
     const { state, applying, standing } = this.parts;
-    const quotaBytes = state.quota.bytes;
     const downgrade = state.cluster.downgradeInfo();
     const errors: string[] = [];
     if (standing.lead === NONE) errors.push(new EtcdError("NoLeader").message);
@@ -43,7 +42,7 @@ export class MaintenanceRequests {
       version: SERVER_VERSION,
       dbSize: state.backend.size(),
       dbSizeInUse: state.backend.sizeInUse(),
-      dbSizeQuota: Number.isFinite(quotaBytes) ? quotaBytes : 0,
+      dbSizeQuota: state.quota.bytes,
       leader: standing.lead,
       raftIndex: standing.committed,
       raftTerm: standing.term,

@@ -41,8 +41,8 @@ function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   yield one("etcd_server_leader_changes_seen_total", standing.leaderChanges);
   yield one("etcd_server_learner_promote_successes", server.learnersPromoted);
   for (const [Reason, value] of server.promotionsFailed) yield one("etcd_server_learner_promote_failures", value, { Reason });
-  for (const { memberID, alarm } of state.alarms.list(AlarmType.NONE))
-    yield one("etcd_debugging_server_alarms", 1, { alarm_type: alarm === AlarmType.CORRUPT ? "CORRUPT" : "NOSPACE", server_id: hex(memberID) });
+  for (const { memberID, alarm, raised } of state.alarms.seen())
+    yield one("etcd_debugging_server_alarms", raised ? 1 : 0, { alarm_type: alarm === AlarmType.CORRUPT ? "CORRUPT" : "NOSPACE", server_id: hex(memberID) });
   yield one("etcd_server_heartbeat_send_failures_total", server.heartbeatFailures);
   yield one("etcd_server_snapshot_apply_in_progress_total", server.applyingSnapshots);
   yield one("etcd_server_proposals_committed_total", standing.committed);
@@ -52,7 +52,7 @@ function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   yield one("etcd_server_slow_read_indexes_total", server.slowReadIndexes);
   yield one("etcd_server_read_indexes_failed_total", reads.failures);
   yield one("etcd_server_slow_apply_total", applying.slow);
-  yield one("etcd_server_quota_backend_bytes", Number.isFinite(state.quota.bytes) ? state.quota.bytes : 0);
+  yield one("etcd_server_quota_backend_bytes", state.quota.bytes);
   yield one("etcd_debugging_auth_revision", state.auth.revision);
   for (const [op, success, histogram] of server.applied) yield spread("etcd_server_apply_duration_seconds", histogram, { op, success, version: "v3" });
   for (const [kind, success, histogram] of server.requests)

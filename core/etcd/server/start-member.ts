@@ -561,6 +561,9 @@ function listenToLab(
       case "ticks":
         parts.loop.tick(word.count);
         return;
+      case "hurry":
+        // for who serves its clients
+        return;
     }
   });
 }

@@ -9,7 +9,7 @@ import { FrameReader } from "./frame-reader.ts";
 import type { HeaderList } from "./header-field.ts";
 import { HpackDecoder } from "./hpack-decoder.ts";
 import type { Pairs } from "./hpack-encoder.ts";
-import { ConnectionFault, ErrorCode, Flag, Frame, PREFACE, StreamFault, STREAM_ID_MAX, WINDOW_DEFAULT } from "./protocol.ts";
+import { ConnectionFault, ErrorCode, Flag, Frame, FRAME_BYTES_MAX, PREFACE, StreamFault, STREAM_ID_MAX, WINDOW_DEFAULT } from "./protocol.ts";
 import { type RequestHead, requestHead, responseStatus, trailersFlaw } from "./request-head.ts";
 import { Sender } from "./sender.ts";
 import { Setting } from "./settings.ts";
@@ -47,7 +47,7 @@ const RESETS = { burst: 1000, perSecond: 200 };
 const IDLE_FRAMES = { burst: 10_000, perSecond: 1000 };
 /** A stream reset later than this after it began was worth something, ms. */
 const RAPID_MS = 50;
-/** CONTINUATION frames of one header block (CVE-2024-27316). */
+/** CONTINUATION frames of one header block, beside those that its size needs (CVE-2024-27316). */
 const CONTINUATIONS_MAX = 32;
 /** SETTINGS of one frame that are read; the known ones are six. */
 const SETTINGS_MAX = 128;
@@ -423,7 +423,7 @@ export class Connection {
 
   private keepPiece(bytes: Buffer, start: number, end: number): void {
     this.blockBytes += end - start;
-    if (this.blockPieces.length > CONTINUATIONS_MAX || this.blockBytes > 2 * this.limits.headerListBytesMax)
+    if (this.blockPieces.length > CONTINUATIONS_MAX + this.blockBytes / FRAME_BYTES_MAX || this.blockBytes > 2 * this.limits.headerListBytesMax)
       throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "header block too large");
     this.blockPieces.push(Buffer.from(bytes.subarray(start, end)));
   }

@@ -3,7 +3,7 @@ import type { LabChannel, LabWord, MemberWord } from "../../ground/probe/channel
 import { parentChannel } from "../parent-channel.ts";
 
 /** every kind of word there is: the compiler asks for a new one here too */
-const labWords: Readonly<Record<LabWord["type"], true>> = { faults: true, watch: true, watching: true, step: true, letters: true, ticks: true };
+const labWords: Readonly<Record<LabWord["type"], true>> = { faults: true, watch: true, watching: true, step: true, letters: true, ticks: true, hurry: true };
 
 function isLabWord(word: unknown): word is LabWord {
   if (typeof word !== "object" || word === null) return false;

@@ -132,6 +132,7 @@ const places: Readonly<Record<string, readonly string[]>> = {
     "68 using validated discovered SRV endpoints",
   ],
   "etcdserver/bootstrap.go": [
+    "56 exceeded recommended request limit",
     "220 restore consistentIndex",
     "232 recovered v3 backend",
     "240 Failed to validate schema",
@@ -296,6 +297,7 @@ const places: Readonly<Record<string, readonly string[]>> = {
     "244 found orphaned defragmentation file; deleting",
   ],
   "storage/backend.go": ["80 opened backend db", "88 db file is flocked by another process, or taking too long", "111 Recovering from snapshot backend"],
+  "storage/quota.go": ["80 disabled backend quota", "107 quota exceeds the maximum value"],
   "tcpproxy/userspace.go": [
     "85 ready to proxy client requests",
     "176 deactivated endpoint",
@@ -335,6 +337,7 @@ const places: Readonly<Record<string, readonly string[]>> = {
   "v3rpc/health.go": ["63 grpc service status changed"],
   "v3rpc/interceptor.go": ["186 request stats"],
   "v3rpc/maintenance.go": ["117 starting defragment", "125 finished defragment", "160 sending database snapshot to client"],
+  "v3rpc/watch.go": ["72 adjusting watch progress notify interval to minimum period"],
   "version/downgrade.go": ["49 invalid downgrade; server version is lower than determined cluster version"],
   "version/monitor.go": [
     "116 cluster version differs from storage version.",

@@ -1,4 +1,4 @@
-/** A member with its listeners (etcd server/embed): peer ports first, then the member, then its clients once it is ready. */
+/** A member with its listeners (etcd server/embed): peer ports first, then the member and its metrics, then its clients once it is ready. */
 import { isIP } from "node:net";
 import { type ClientListenOptions, type ClientListener, bindClients } from "../../etcd/rpc/client-listeners.ts";
 import { Tracing } from "../../etcd/rpc/tracing.ts";
@@ -10,10 +10,11 @@ import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { LabChannel } from "../../ground/probe/channel.ts";
 import { printInitialCluster } from "../../etcd/membership/initial-cluster.ts";
 import { MemberFailure } from "../../etcd/server/standing.ts";
-import { SERVER_VERSION, electionTicks } from "../../etcd/server/options.ts";
+import { SERVER_VERSION, electionTicks, requestTimeoutMs } from "../../etcd/server/options.ts";
 import { PeerPort } from "../../etcd/server/peer-port.ts";
 import { type RunningMember, startMember } from "../../etcd/server/start-member.ts";
 import { TlsDialer } from "../../ground/tls/tls-dial.ts";
+import { warnOfLimits } from "./limit-warnings.ts";
 import type { ZapLog } from "./log.ts";
 import { discoverWith, nameMembers, namedMembers } from "./named-members.ts";
 import { notifySystemd } from "./notify-systemd.ts";
@@ -63,6 +64,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     if (settings.failure !== undefined) throw settings.failure;
     options = { ...options, initialCluster: await namedMembers(settings, systemResolver(addressBook), log) };
     tellSettings({ ...settings, member: options }, log);
+    warnOfLimits(options, log);
     const random = { float: Math.random, below: (bound: number) => Math.floor(Math.random() * bound) };
     const naming = { discover: discoverWith(settings, addressBook, log, stop), nameMembers: () => nameMembers(settings, systemResolver(addressBook), log) };
     running = await startMember(options, {
@@ -84,7 +86,18 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
         reason: weak,
       });
     const { member, server, standing, handlePeer } = running;
+    // not before the member listens to its lab: words wait for the first who does
+    const hurried = new Promise<void>((resolve) => channel?.onWord(({ type }) => type === "hurry" && resolve()));
     peerPort.serve(handlePeer);
+    clients = await serveClients(server, {
+      ...listening,
+      ...serviceOptions(settings),
+      ...(traces === undefined ? {} : { traced: (table) => traces.tracing.trace(table) }),
+      ...visitorsOf(settings, addressBook),
+      bound,
+      held: true,
+    });
+    for (const { traffic, address } of clients.served) if (traffic === "metrics") log.info("serving metrics", { address });
     log.info("now serving peer/client/metrics", {
       "local-member-id": server.memberId.toString(16),
       "initial-advertise-peer-urls": options.advertisePeerUrls,
@@ -98,29 +111,27 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     const first = await Promise.race([member.published.then(() => "ready" as const), stopped.then(() => "stopped" as const), standing.end]);
     if (first === "ready") {
       tellClientTls(clientTls, settings.tls.cipherSuites, log);
-      clients = await serveClients(server, {
-        ...listening,
-        ...serviceOptions(settings),
-        ...(traces === undefined ? {} : { traced: (table) => traces.tracing.trace(table) }),
-        ...visitorsOf(settings, addressBook),
-        bound,
-      });
+      clients.release();
       log.info("ready to serve client requests");
       await notifySystemd(process.env, log);
       for (const { traffic, secure, address } of clients.served) {
-        if (traffic === "metrics") log.info("serving metrics", { address });
-        else log.info(secure ? "serving client traffic securely" : "serving client traffic insecurely; this is strongly discouraged!", { traffic, address });
+        if (traffic !== "metrics")
+          log.info(secure ? "serving client traffic securely" : "serving client traffic insecurely; this is strongly discouraged!", { traffic, address });
       }
     }
-    const end = typeof first === "object" ? first : await Promise.race([stopped.then(() => undefined), standing.end]);
+    let end = typeof first === "object" ? first : await Promise.race([stopped.then(() => undefined), standing.end]);
     log.info("closing etcd server", {
       name: options.name,
       "data-dir": options.dataDir,
       "advertise-peer-urls": options.advertisePeerUrls,
       "advertise-client-urls": options.advertiseClientUrls,
     });
+    if (end === undefined) {
+      // clients that have begun something, watchers too, are served for as long as a request may take (embed/etcd.go, Close)
+      const patience = standing.pause(requestTimeoutMs(options));
+      end = await Promise.race([Promise.race([clients.drain(), hurried, patience]).then(() => undefined), standing.end]);
+    }
     if (end?.kind === "failed") throw end.error;
-    // a leader hands over while it still answers
     await member.shutDown(end === undefined);
     log.info("closed etcd server", {
       name: options.name,

@@ -297,7 +297,7 @@ export function settingsOf(values: FlagValues): Settings {
       keepaliveIntervalMs: values.duration("grpc-keepalive-interval"),
       keepaliveTimeoutMs: values.duration("grpc-keepalive-timeout"),
       warningUnaryMs: values.duration("warning-unary-request-duration"),
-      watchProgressNotifyMs: values.duration("watch-progress-notify-interval") || 600_000,
+      watchProgressNotifyMs: Math.max(0, values.duration("watch-progress-notify-interval")) || 600_000,
       reusePort: values.bool("socket-reuse-port"),
       tracing: tracing(values),
     },

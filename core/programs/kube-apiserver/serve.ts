@@ -54,6 +54,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     dialTimeoutMs: 20_000,
     keepaliveTimeMs: KEEP_ALIVE_MS,
     keepaliveTimeoutMs: 10_000,
+    leavesOnGoaway: true,
     ...(tls === undefined ? {} : { tls: new TlsDialer(tls, ["h2"]) }),
   });
   const client = new Client(channel);

@@ -14,7 +14,7 @@ const CLOSE_GRACE_MS = 2000;
 export class Carrier implements ConnectionOwner {
   private readonly admissions: Admissions;
   private readonly open = new Set<ServerConnection>();
-  private closing = false;
+  private drained: Promise<void> | undefined;
   private allClosed: (() => void) | undefined;
 
   constructor(
@@ -30,7 +30,7 @@ export class Carrier implements ConnectionOwner {
    * grpc-go refuses them, as etcd does it on plaintext.
    */
   accept(socket: Duplex, http?: HttpAccept): void {
-    if (this.closing) socket.destroy();
+    if (this.drained !== undefined) socket.destroy();
     else this.open.add(new ServerConnection(socket, http, this));
   }
 
@@ -39,12 +39,19 @@ export class Carrier implements ConnectionOwner {
     return this.open.size;
   }
 
+  /** Takes no more connections and calls. Resolves when all that had begun are over. */
+  drain(): Promise<void> {
+    return (this.drained ??= new Promise((resolve) => {
+      this.allClosed = resolve;
+      if (this.open.size === 0) resolve();
+      for (const connection of this.open) connection.drain();
+    }));
+  }
+
   /** Lets unary calls finish, ends streams with `reason`, then closes the connections. */
   async close(reason: StatusError): Promise<void> {
-    this.closing = true;
-    if (this.open.size === 0) return;
-    const closed = new Promise<void>((resolve) => (this.allClosed = resolve));
-    for (const connection of this.open) connection.drain(reason);
+    const closed = this.drain();
+    for (const connection of this.open) connection.endStreams(reason);
     const overdue = setTimeout(() => {
       for (const connection of this.open) connection.destroy();
     }, CLOSE_GRACE_MS);

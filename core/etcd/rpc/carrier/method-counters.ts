@@ -24,4 +24,9 @@ export class MethodCounters {
     this.method = path.slice(slash + 1);
     this.type = kind === "unary" ? "unary" : kind === "server-stream" ? "server_stream" : "bidi_stream";
   }
+
+  /** Messages sent as etcd counts them: the failure of a unary call is one too. */
+  get answers(): number {
+    return this.type === "unary" ? this.handled.reduce((sum, count) => sum + count) : this.sent;
+  }
 }

@@ -18,7 +18,8 @@ import { bridgeStream } from "./bridged-stream.ts";
 /** Bytes a client may have in flight towards us: for one stream, and for a connection. */
 const STREAM_WINDOW_BYTES = 256 * 1024;
 const CONNECTION_WINDOW_BYTES = 4 * 1024 * 1024;
-const HEADER_LIST_BYTES_MAX = 64 * 1024;
+/** That of Go's HTTP server, which carries etcd's gRPC over TLS. */
+const HEADER_LIST_BYTES_MAX = 1024 * 1024;
 /** Streams of one connection where max-concurrent-streams allows more. */
 const STREAMS_MAX = 100_000;
 /** How long a connection that is at its end waits for the client to close, ms; grpc-go's. */
@@ -109,11 +110,15 @@ export class ServerConnection implements ConnectionEvents, LinkEvents, Pinged {
 
   // ---- the carrier
 
-  /** Graceful end: GOAWAY twice, as grpc-go; streams end with `reason`, unary calls are finished. */
-  drain(reason: StatusError): void {
+  /** Graceful end: GOAWAY twice, as grpc-go. Calls that have begun go on. */
+  drain(): void {
     this.machine.warnGoaway("graceful_stop");
     this.machine.ping(GOAWAY_PING);
     this.warned = setTimeout(() => this.stopTaking(), WARNED_MS);
+    this.wantFlush();
+  }
+
+  endStreams(reason: StatusError): void {
     for (const exchange of this.streaming) exchange.fail(reason);
     this.wantFlush();
   }

@@ -26,6 +26,8 @@ export interface Http1Options {
 
 /** Longest wait for a request's headers, ms; etcd's ReadHeaderTimeout. */
 const HEADERS_TIMEOUT_MS = 300_000;
+/** Go's DefaultMaxHeaderBytes. */
+const HEADER_BYTES_MAX = 1024 * 1024;
 
 export class Http1Server {
   private readonly server: Server;
@@ -34,6 +36,9 @@ export class Http1Server {
   private readonly prefixes: (readonly [string, HttpHandler])[] = [];
   private readonly upgrades: (readonly [string, (upgrade: Upgrade) => void])[] = [];
   private readonly sockets = new Set<Duplex>();
+  /** answers and websockets that are not at their end */
+  private readonly running = new Set<ServerResponse | Socket>();
+  private draining = false;
   private readonly stopping = new AbortController();
 
   constructor(private readonly options: Http1Options) {
@@ -43,15 +48,21 @@ export class Http1Server {
   }
 
   private newServer(): Server {
-    const server = createServer({ headersTimeout: HEADERS_TIMEOUT_MS, requestTimeout: 0, keepAliveTimeout: 0 }, (request, response) => {
-      this.serve(request, response).catch((error: unknown) => {
-        this.options.onDefect(error, request.url ?? "");
-        if (response.headersSent) response.destroy();
-        else errorText(response, 500, "Internal Server Error");
-      });
-    });
-    server.on("clientError", (_error, socket) => {
-      if (socket.writable) socket.end("HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n400 Bad Request");
+    const server = createServer(
+      { maxHeaderSize: HEADER_BYTES_MAX, headersTimeout: HEADERS_TIMEOUT_MS, requestTimeout: 0, keepAliveTimeout: 0 },
+      (request, response) => {
+        this.begun(response);
+        if (this.draining) response.setHeader("Connection", "close");
+        this.serve(request, response).catch((error: unknown) => {
+          this.options.onDefect(error, request.url ?? "");
+          if (response.headersSent) response.destroy();
+          else errorText(response, 500, "Internal Server Error");
+        });
+      },
+    );
+    server.on("clientError", (error: NodeJS.ErrnoException, socket) => {
+      const status = error.code === "HPE_HEADER_OVERFLOW" ? "431 Request Header Fields Too Large" : "400 Bad Request";
+      if (socket.writable) socket.end(`HTTP/1.1 ${status}\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n${status}`);
       else socket.destroy();
     });
     return server;
@@ -67,6 +78,7 @@ export class Http1Server {
     const welcome = (isSecure(socket) || allows(this.options.hostWhitelist, host)) && this.refusal(request) === undefined;
     const handler = this.upgrades.find(([prefix]) => path.startsWith(prefix))?.[1];
     if (handler !== undefined && welcome && /^websocket$/i.test(request.headers.upgrade ?? "")) {
+      this.begun(socket);
       handler({ request, socket, head, path, signal: this.stopping.signal });
       return;
     }
@@ -97,6 +109,17 @@ export class Http1Server {
     this.sockets.add(socket);
     socket.once("close", () => this.sockets.delete(socket));
     this.server.emit("connection", socket);
+  }
+
+  /** Keeps no connection for a further request. Resolves when all that have begun are answered. */
+  async drain(): Promise<void> {
+    this.draining = true;
+    for (const one of this.running) await new Promise((resolve) => one.once("close", resolve));
+  }
+
+  private begun(one: ServerResponse | Socket): void {
+    this.running.add(one);
+    one.once("close", () => this.running.delete(one));
   }
 
   /** Ends what waits (watches, long polls) and closes all connections. */

@@ -40,6 +40,22 @@ const kinds: Readonly<Record<string, readonly [MetricType, string]>> = {
     "Alarms for every member in cluster. 1 for 'server_id' label with current ID. 2 for 'alarm_type' label with type of this alarm",
   ],
   etcd_debugging_server_lease_expired_total: ["counter", "The total number of expired leases."],
+  etcd_debugging_server_watch_send_loop_control_stream_duration_seconds: [
+    "histogram",
+    "The total duration in seconds of running through the send loop control stream response.",
+  ],
+  etcd_debugging_server_watch_send_loop_progress_duration_seconds: [
+    "histogram",
+    "The total duration in seconds of running through the progress loop control stream response.",
+  ],
+  etcd_debugging_server_watch_send_loop_watch_stream_duration_per_event_seconds: [
+    "histogram",
+    "The average duration in seconds of running through the send loop watch stream response, per event.",
+  ],
+  etcd_debugging_server_watch_send_loop_watch_stream_duration_seconds: [
+    "histogram",
+    "The total duration in seconds of running through the send loop watch stream response all events.",
+  ],
   etcd_debugging_snap_save_marshalling_duration_seconds: ["histogram", "The marshalling cost distributions of save called by snapshot."],
   etcd_debugging_snap_save_total_duration_seconds: ["histogram", "The total latency distributions of save called by snapshot."],
   etcd_debugging_store_expires_total: ["counter", "Total number of expired keys."],

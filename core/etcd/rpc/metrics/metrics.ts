@@ -11,6 +11,7 @@ import { alwaysZero } from "./catalog.ts";
 import { exposition, EXPOSITION_TYPE } from "./exposition.ts";
 import type { HandlingTimes } from "./handling-times.ts";
 import { processSamples } from "./process-samples.ts";
+import type { WatchTimes } from "./watch-times.ts";
 
 export interface MetricSources {
   readonly server: EtcdServer;
@@ -18,6 +19,7 @@ export interface MetricSources {
   readonly builder: ServiceBuilder;
   /** --metrics=extensive */
   readonly handling: HandlingTimes | undefined;
+  readonly watchTimes: WatchTimes;
   /** one for each HTTP server that answers probes */
   readonly health: HealthCounters[];
   readonly scrapes: Scrapes;
@@ -57,6 +59,7 @@ function allSamples(sources: MetricSources): MetricSample[] {
   return [
     ...sources.server.metrics(),
     ...grpcSamples(sources),
+    ...sources.watchTimes.samples(),
     ...healthSamples(sources.health),
     ...processSamples(),
     ...scrapeSamples(sources.scrapes),
@@ -67,6 +70,13 @@ function allSamples(sources: MetricSources): MetricSample[] {
 /** Methods registered after etcd has preset its counters, and one that 3.6 does not have: shown once they were called. */
 function isLate({ service, method }: MethodCounters): boolean {
   return service.startsWith("v3") || method === "RangeStream";
+}
+
+/** etcd 3.6 takes each keep-alive stream that is cancelled for one that lost its leader (v3rpc/lease.go), and alert rules are written around that. */
+function handledWith({ method, handled }: MethodCounters, code: Code): number {
+  if (method !== "LeaseKeepAlive") return handled[code]!;
+  if (code === Code.Canceled) return 0;
+  return handled[code]! + (code === Code.Unavailable ? handled[Code.Canceled]! : 0);
 }
 
 function grpcSamples({ routes, builder, handling }: MetricSources): MetricSample[] {
@@ -83,9 +93,9 @@ function grpcSamples({ routes, builder, handling }: MetricSources): MetricSample
     const labels = { grpc_method: counters.method, grpc_service: counters.service, grpc_type: counters.type };
     count("grpc_server_started_total", labels, counters.started);
     count("grpc_server_msg_received_total", labels, counters.received);
-    count("grpc_server_msg_sent_total", labels, counters.sent);
+    count("grpc_server_msg_sent_total", labels, counters.answers);
     for (const name of CODE_NAMES) {
-      const handled = counters.handled[Code[name]]!;
+      const handled = handledWith(counters, Code[name]);
       if (!late || handled > 0) count("grpc_server_handled_total", { grpc_code: name, ...labels }, handled);
     }
     const histogram = handling?.of(path);

@@ -8,6 +8,7 @@ import { Code, EtcdError } from "../../../ground/proto/errors.ts";
 import { type WatchCreateRequest, WatchCreateRequest_FilterType as Filter, type WatchRequest, WatchResponse } from "../../../ground/proto/gen/etcdserverpb.ts";
 import type { Event } from "../../../ground/proto/gen/mvccpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
+import type { WatchTimes } from "../metrics/watch-times.ts";
 import { headerAt } from "./header.ts";
 import type { WatchBytes } from "./watch-bytes.ts";
 
@@ -40,6 +41,7 @@ export class WatchSession {
     private readonly bytes: WatchBytes,
     private readonly fragmentBytesMax: number,
     private readonly context: RequestContext,
+    private readonly times: WatchTimes,
   ) {
     this.stream = server.watchStream(context.client);
   }
@@ -64,10 +66,16 @@ export class WatchSession {
       await new Promise<void>((resolve) => process.nextTick(resolve));
       this.idle = false;
       if (notice === undefined) return;
+      let begun = performance.now();
       // whatever is there already goes without a promise for each
       for (let one: WatchNotice | undefined = notice; one !== undefined; one = this.stream.take()) {
         const sending = this.forward(one);
         if (sending !== undefined) await sending;
+        const now = performance.now();
+        const seconds = (now - begun) / 1000;
+        begun = now;
+        this.times.events.observe(seconds);
+        if (one.events.length > 0) this.times.perEvent.observe(seconds / one.events.length);
       }
       // a thousand watchers are on many connections: the first to be told are not to wait for the last
       this.burstSent();
@@ -76,12 +84,14 @@ export class WatchSession {
 
   /** Time for the periodic progress notices. */
   notifyProgress(): void {
+    const begun = performance.now();
     for (const [id, watcher] of this.watchers) {
       if (!watcher.progressNotify) continue;
       if (!watcher.spoke) this.progressFor.add(id);
       watcher.spoke = false;
     }
     if (this.progressFor.size > 0) this.speakWhenQuiet();
+    this.times.progress.observe((performance.now() - begun) / 1000);
   }
 
   close(): void {
@@ -115,12 +125,12 @@ export class WatchSession {
       return this.refuse((error as Error).message);
     }
     this.watchers.set(id, { prevKv: request.prevKv, fragment: request.fragment, progressNotify: request.progressNotify, spoke: false });
-    return this.send(WatchResponse.create({ header: this.header(this.server.revision()), watchId: id, created: true }));
+    return this.control(WatchResponse.create({ header: this.header(this.server.revision()), watchId: id, created: true }));
   }
 
   private refuse(cancelReason: string): Promise<void> | void {
     const header = this.header(this.server.revision());
-    return this.send(WatchResponse.create({ header, watchId: NO_WATCH_ID, created: true, canceled: true, cancelReason }));
+    return this.control(WatchResponse.create({ header, watchId: NO_WATCH_ID, created: true, canceled: true, cancelReason }));
   }
 
   /** An id that is unknown gets no answer. */
@@ -128,7 +138,7 @@ export class WatchSession {
     if (!this.stream.cancel(id)) return;
     this.watchers.delete(id);
     this.progressFor.delete(id);
-    return this.send(WatchResponse.create({ header: this.header(this.server.revision()), watchId: id, canceled: true }));
+    return this.control(WatchResponse.create({ header: this.header(this.server.revision()), watchId: id, canceled: true }));
   }
 
   private forward(notice: WatchNotice): Promise<void> | undefined {
@@ -151,6 +161,12 @@ export class WatchSession {
 
   private async sendParts(response: WatchResponse): Promise<void> {
     for (const part of fragments(response, this.fragmentBytesMax)) await this.send(part);
+  }
+
+  private async control(response: WatchResponse): Promise<void> {
+    const begun = performance.now();
+    await this.send(response);
+    this.times.control.observe((performance.now() - begun) / 1000);
   }
 
   private send(response: WatchResponse): Promise<void> | undefined {

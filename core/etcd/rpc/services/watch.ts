@@ -1,6 +1,8 @@
 /** etcdserverpb.Watch (etcd server/etcdserver/api/v3rpc/watch.go): one `WatchSession` for each stream. */
 import { EtcdError } from "../../../ground/proto/errors.ts";
 import { type WatchRequest, WatchService } from "../../../ground/proto/gen/etcdserverpb.ts";
+import type { Log } from "../../server/log.ts";
+import type { WatchTimes } from "../metrics/watch-times.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import { WatchBytes } from "./watch-bytes.ts";
 import { WatchSession } from "./watch-session.ts";
@@ -15,11 +17,13 @@ export interface WatchLimits {
 /** Shortest progress interval that etcd allows, ms. */
 const PROGRESS_INTERVAL_MIN_MS = 100;
 
-export function addWatch(builder: ServiceBuilder, limits: WatchLimits): void {
+export function addWatch(builder: ServiceBuilder, limits: WatchLimits, times: WatchTimes, log: Log): void {
   const { server } = builder;
   const bytes = new WatchBytes(server);
+  const interval = Math.max(limits.progressIntervalMs, PROGRESS_INTERVAL_MIN_MS);
+  if (interval > limits.progressIntervalMs)
+    log.warn("adjusting watch progress notify interval to minimum period", { "min-watch-progress-notify-interval": `${interval}ms` });
   builder.bidirectional(WatchService.Watch, async (stream, context) => {
-    const interval = Math.max(limits.progressIntervalMs, PROGRESS_INTERVAL_MIN_MS);
     const session = new WatchSession(
       server,
       (response) => stream.call.send(response),
@@ -27,6 +31,7 @@ export function addWatch(builder: ServiceBuilder, limits: WatchLimits): void {
       bytes,
       limits.fragmentBytesMax,
       context,
+      times,
     );
     // up to a tenth is added, so that streams opened together do not all speak at once
     const timer = setInterval(() => session.notifyProgress(), interval + Math.floor((Math.random() * interval) / 10));

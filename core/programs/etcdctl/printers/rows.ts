@@ -50,7 +50,8 @@ export function endpointStatusRows(list: readonly { readonly endpoint: string; r
     humanBytes(status.dbSize),
     humanBytes(status.dbSizeInUse),
     `${status.dbSize > 0 ? 100 - Math.trunc((status.dbSizeInUse * 100) / status.dbSize) : 0}%`,
-    humanBytes(status.dbSizeQuota),
+    // no quota is -1, which etcdctl prints without its sign: 18 EB
+    humanBytes(status.dbSizeQuota < 0 ? 2 ** 64 : status.dbSizeQuota),
     String(status.leader === status.header?.memberId),
     String(status.isLearner),
     String(status.raftTerm),

@@ -1,0 +1,25 @@
+/** How long it takes to tell watchers, waiting for slow ones included: the histograms of 3.7's send loop (v3rpc/metrics.go there). */
+import { exponentialBounds, Histogram } from "../../../ground/platform/histogram.ts";
+import type { MetricSample } from "../../server/api.ts";
+
+const BOUNDS = exponentialBounds(0.001, 2, 14);
+
+/** Seconds. */
+export class WatchTimes {
+  /** a response with events */
+  readonly events = new Histogram(BOUNDS);
+  readonly perEvent = new Histogram(BOUNDS);
+  /** that a watcher was made, refused or cancelled */
+  readonly control = new Histogram(BOUNDS);
+  /** a round of progress notices */
+  readonly progress = new Histogram(BOUNDS);
+
+  samples(): MetricSample[] {
+    return Object.entries({
+      etcd_debugging_server_watch_send_loop_watch_stream_duration_seconds: this.events,
+      etcd_debugging_server_watch_send_loop_watch_stream_duration_per_event_seconds: this.perEvent,
+      etcd_debugging_server_watch_send_loop_control_stream_duration_seconds: this.control,
+      etcd_debugging_server_watch_send_loop_progress_duration_seconds: this.progress,
+    }).map(([name, histogram]) => ({ name, labels: {}, histogram }));
+  }
+}
