@@ -44,7 +44,8 @@ describe("endpoints", () => {
     expect(parseEndpoint("http://[::1]:9/")).toMatchObject({ authority: "[::1]:9", target: { host: "::1", port: 9 } });
     expect(parseEndpoint("unix:///run/etcd")).toMatchObject({ target: { path: "/run/etcd" }, authority: "etcd" });
     expect(parseEndpoint("unixs:localhost:2379")).toMatchObject({ target: { path: "localhost:2379" }, authority: "localhost:2379", security: "required" });
-    for (const bad of ["", "ftp://a:1", "a:99999", "http://a:1/path"]) expect(() => parseEndpoint(bad)).toThrow();
+    for (const bad of ["", "ftp://a:1", "a:99999", "a:1/path"]) expect(parseEndpoint(bad).target).toHaveProperty("flaw");
+    expect(parseEndpoint("HTTPS://me:pw@a:1/path?x")).toMatchObject({ target: { host: "a", port: 1 }, security: "required" });
   });
 });
 

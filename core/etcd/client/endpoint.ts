@@ -1,20 +1,22 @@
 /** Where a channel dials: etcd's client endpoints, `https://host:port`, `http://...`, bare `host:port` or `unix:path`. */
 import { type NetConnectOpts } from "node:net";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import { tlsErrorText } from "../../ground/tls/tls-words.ts";
+
+type Address = { readonly host: string; readonly port: number } | { readonly path: string };
 
 export interface Endpoint {
   /** as the user wrote it */
   readonly written: string;
   /** `:authority` of the calls */
   readonly authority: string;
-  readonly target: { readonly host: string; readonly port: number } | { readonly path: string };
+  /** `flaw`: why it is no address, in the words of Go's dialer */
+  readonly target: Address | { readonly flaw: string };
   /** what the scheme says about TLS; a bare address leaves it to who dials */
   readonly security: "required" | "none" | "optional";
 }
 
-/** @throws StatusError InvalidArgument where it is no endpoint */
+/** As for etcd's client, any text is an endpoint: one that is no address cannot be reached, and the others of its list serve. */
 export function parseEndpoint(written: string): Endpoint {
   const trimmed = written.trim();
   const unix = /^unixs?:(?:\/\/)?(.+)$/.exec(trimmed);
@@ -24,23 +26,31 @@ export function parseEndpoint(written: string): Endpoint {
     const authority = path.split("/").findLast((part) => part !== "") ?? "localhost";
     return { written, authority, target: { path }, security: trimmed.startsWith("unixs") ? "required" : "none" };
   }
+  // of a URL only scheme, host and port count
+  const url = /^(https?):\/\/(?:[^/?#]*@)?([^/?#]*)/i.exec(trimmed);
+  const security = url === null ? "optional" : url[1]!.toLowerCase() === "https" ? "required" : "none";
+  const address = url?.[2] ?? trimmed;
   // Go dials this machine where no host is named: ":2379"
-  const match = /^(?:(https?):\/\/)?(\[[0-9a-fA-F:.%]+\]|[^:/[\]]+)(?::(\d{1,5}))?\/?$/.exec(trimmed.replace(/^(https?:\/\/|)(?=:\d)/, "$1localhost"));
-  const port = match?.[3] === undefined ? 2379 : Number(match[3]);
-  if (match === null || port > 65535) throw new StatusError(Code.InvalidArgument, `parse endpoint ${JSON.stringify(written)}: not host:port`);
-  const host = match[2]!.replace(/^\[|\]$/g, "");
-  return {
-    written,
-    authority: `${match[2]!}:${port}`,
-    target: { host, port },
-    security: match[1] === undefined ? "optional" : match[1] === "https" ? "required" : "none",
-  };
+  const match = /^(\[[0-9a-fA-F:.%]+\]|[^:/[\]]+)(?::(\d+))?\/?$/.exec(address.replace(/^(?=:\d)/, "localhost"));
+  const port = Number(match?.[2] ?? 2379);
+  if (match === null || port > 65535) return { written, authority: address, target: { flaw: flawOf(address) }, security };
+  return { written, authority: `${match[1]!}:${port}`, target: { host: match[1]!.replace(/^\[|\]$/g, ""), port }, security };
+}
+
+function flawOf(address: string): string {
+  if (address === "") return "missing address";
+  if (/^\[[^\]]*$/.test(address)) return `address ${address}: missing ']' in address`;
+  const [, port, ...more] = address.replace(/^\[[^\]]*\]/, "").split(":");
+  if (port === undefined) return `address ${address}: missing port in address`;
+  if (more.length > 0) return `address ${address}: too many colons in address`;
+  if (!/^\d+$/.test(port)) return `lookup tcp/${port}: unknown port`;
+  return Number(port) > 65535 ? `address ${port}: invalid port` : `lookup ${address.slice(0, address.lastIndexOf(":"))}: no such host`;
 }
 
 /** What net.connect wants, after the address book had its say. */
-export function dialOptions(endpoint: Endpoint, book: AddressBook): NetConnectOpts {
-  if ("path" in endpoint.target) return { path: endpoint.target.path };
-  const { host, port } = book.resolve(endpoint.target);
+export function dialOptions(target: Address, book: AddressBook): NetConnectOpts {
+  if ("path" in target) return { path: target.path };
+  const { host, port } = book.resolve(target);
   return { host, port, noDelay: true };
 }
 
@@ -70,5 +80,9 @@ export function dialFailure(endpoint: Endpoint, error: NodeJS.ErrnoException): s
     code === "ENOTFOUND" || code === "EAI_AGAIN"
       ? `tcp: lookup ${"host" in endpoint.target ? endpoint.target.host : ""}: no such host`
       : `${"path" in endpoint.target ? `unix ${endpoint.target.path}` : `tcp ${endpoint.authority}`}: ${code === "ETIMEDOUT" ? "i/o timeout" : `connect: ${words[code] ?? error.message}`}`;
-  return `connection error: desc = "transport: Error while dialing: dial ${reason}"`;
+  return notDialled(reason);
+}
+
+export function notDialled(reason: string): string {
+  return `connection error: desc = ${JSON.stringify(`transport: Error while dialing: dial ${reason}`)}`;
 }

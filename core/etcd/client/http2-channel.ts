@@ -16,7 +16,7 @@ import { Http2Call, type Opened } from "./http2-call.ts";
 import type { CallOptions, ClientStream, MemberChannel } from "./channel.ts";
 import { ConnectionError } from "./connection-error.ts";
 import { Http2Session } from "./http2-session.ts";
-import { dialFailure, dialOptions, type Endpoint, handshakeFailure, parseEndpoint, prefaceFailure } from "./endpoint.ts";
+import { dialFailure, dialOptions, type Endpoint, handshakeFailure, notDialled, parseEndpoint, prefaceFailure } from "./endpoint.ts";
 
 export interface ChannelOptions {
   readonly addressBook?: AddressBook;
@@ -165,8 +165,10 @@ export class Http2Channel implements MemberChannel {
   }
 
   private dial(): Promise<Http2Session> {
+    const { target } = this.target;
+    if ("flaw" in target) return Promise.reject(new ConnectionError(notDialled(`tcp: ${target.flaw}`), false));
     return new Promise((resolve, reject) => {
-      const socket: Socket = connectSocket(dialOptions(this.target, this.book));
+      const socket: Socket = connectSocket(dialOptions(target, this.book));
       let failureText = (error: NodeJS.ErrnoException): string => dialFailure(this.target, error);
       const fail = (error: NodeJS.ErrnoException | StatusError): void => {
         clearTimeout(timer);
@@ -181,8 +183,8 @@ export class Http2Channel implements MemberChannel {
       socket.once("connect", () => {
         socket.removeListener("error", fail);
         failureText = prefaceFailure;
-        const { tls, target } = this;
-        const host = "host" in target.target ? target.target.host : "localhost";
+        const { tls } = this;
+        const host = "host" in target ? target.host : "localhost";
         if (tls === undefined) this.greet(socket, timer, resolve, fail);
         else
           tls.handshake(socket, host).then(

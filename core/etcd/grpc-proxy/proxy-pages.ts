@@ -95,6 +95,7 @@ export function addMemberMetrics(http: Http1Server, endpoint: string, tls: Agent
       if (exchange.response.headersSent) exchange.response.destroy();
       else errorText(exchange.response, 500, "Internal server error");
     };
+    if ("flaw" in target) return failed();
     const at =
       "path" in target ? { socketPath: target.path } : { ...book.resolve(target), headers: { host: `${target.host}:${target.port}` }, servername: target.host };
     const options = { ...at, path: "/metrics", timeout: METRICS_MS, signal: exchange.signal };

@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { parse } from "yaml";
+import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
 import type { HostFiles } from "../shell/world.ts";
 import { accessSync, constants } from "../../ground/platform/rights/fs.ts";
 
@@ -130,7 +130,7 @@ function parseConfig(text: string): Config | undefined {
 
 function parseYaml(text: string): Config | undefined {
   try {
-    const value: unknown = parse(text);
+    const value: unknown = parseEtcdYaml(text);
     return isConfig(value) ? value : undefined;
   } catch {
     return undefined;

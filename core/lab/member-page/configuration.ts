@@ -1,6 +1,6 @@
 /** What a host's member was told to do: the flags of its unit, its config file, its environment; and what it said it took. */
 import { readFileSync, statSync } from "node:fs";
-import { parse } from "yaml";
+import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
 import type { MemberConfiguration, Setting } from "../contract/member-page.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import { parseUnit } from "../../hosts/units/unit-file.ts";
@@ -46,7 +46,7 @@ function flagsOf(words: readonly string[]): Setting[] {
 function fileSettings(real: string): Setting[] {
   let value: unknown;
   try {
-    value = parse(readFileSync(real, "utf8"));
+    value = parseEtcdYaml(readFileSync(real, "utf8"));
   } catch {
     // etcd itself will say what is wrong with the file; here it sets nothing
     return [];

@@ -39,6 +39,11 @@ export function parseGoInt(text: string, call = "ParseInt"): bigint {
 
 type Value = boolean | string | readonly string[] | bigint | number;
 
+/** pflag reads a list as a line of CSV, so that the quotes which an environment file leaves around a value do no harm. */
+function fieldsOf(text: string): string[] {
+  return [...`${text},`.matchAll(/"((?:[^"]|"")*)",|([^,]*),/g)].map(([, quoted, bare]) => quoted?.replaceAll('""', '"') ?? bare!);
+}
+
 function parseValue(kind: FlagKind, text: string): Value {
   switch (kind) {
     case "bool":
@@ -48,7 +53,7 @@ function parseValue(kind: FlagKind, text: string): Value {
     case "string":
       return text;
     case "strings":
-      return text === "" ? [] : text.split(",");
+      return text === "" ? [] : fieldsOf(text);
     case "int":
       return parseGoInt(text);
     case "uint":

@@ -76,6 +76,9 @@ export class ConfigFileExit extends Error {
 /** Settings that are lists in the file; all other texts with commas are texts there too. */
 const lists = new Set(["log-outputs", "cipher-suites", "peer-cert-allowed-cn", "peer-cert-allowed-hostname", "client-cert-allowed-hostname"]);
 
+/** Kinds of which an empty text means the default: a template leaves it where a variable is not set. */
+const emptyIsDefault = new Set(["urls", "origins", "cluster-state", "v2-stage"]);
+
 const goTypes: Readonly<Record<string, string>> = { bool: "bool", uint: "uint", int: "int", uint32: "uint32", duration: "time.Duration" };
 
 /** A YAML value in the form that the flag would take on a command line. Durations stand in nanoseconds there. */
@@ -110,6 +113,23 @@ const securityKeys: Readonly<Record<string, string>> = {
   "skip-client-san-verification": "skip-client-san-verification",
 };
 
+/** Flags that stand in other blocks, by their paths. */
+const nested: Readonly<Record<string, string>> = {
+  "socket-options.reuse-port": "socket-reuse-port",
+  "socket-options.reuse-address": "socket-reuse-address",
+  "discovery-config.token": "discovery-token",
+  "discovery-config.client.auth.username": "discovery-user",
+  "discovery-config.client.auth.password": "discovery-password",
+  ...Object.fromEntries([
+    ...["endpoints", "request-timeout", "dial-timeout", "keepalive-time", "keepalive-timeout"].map(
+      (key) => [`discovery-config.client.${key}`, `discovery-${key}`] as const,
+    ),
+    ...["cert", "key", "cacert", "insecure-transport", "insecure-skip-tls-verify"].map(
+      (key) => [`discovery-config.client.secure.${key}`, `discovery-${key}`] as const,
+    ),
+  ]),
+};
+
 /** Flags that are no keys of the file: TLS stands in its blocks. */
 const notInFile = new Set([
   ...Object.values(securityKeys)
@@ -130,10 +150,9 @@ async function readYaml(text: string): Promise<unknown> {
     }
   }
   // the parser is big, and most members start without a file
-  const yaml = await import("yaml");
+  const { parseEtcdYaml } = await import("../etcd-yaml.ts");
   try {
-    // its warnings would go to stderr past the log, and etcd has none
-    return yaml.parse(text, { logLevel: "error" }) as unknown;
+    return parseEtcdYaml(text);
   } catch (error) {
     throw new SettingsError(`error converting YAML to JSON: yaml: ${(error as Error).message}`, { cause: error });
   }
@@ -160,6 +179,7 @@ export async function readConfigFile(path: string): Promise<Source> {
     if (value === null || value === undefined) return;
     const spec = flagTable.get(name)!;
     const written = textOf(spec, value);
+    if (written === "" && emptyIsDefault.has(spec.kind)) return;
     try {
       checkValue(spec, written);
     } catch (error) {
@@ -169,12 +189,18 @@ export async function readConfigFile(path: string): Promise<Source> {
     }
     values.set(name, written);
   };
+  const setNested = (place: string, value: unknown): void => {
+    if (Object.hasOwn(nested, place)) set(nested[place]!, Array.isArray(value) ? value.join(",") : value);
+    else if (typeof value === "object" && Object.keys(nested).some((known) => known.startsWith(`${place}.`)))
+      for (const [key, inner] of Object.entries(value ?? {})) setNested(`${place}.${key}`, inner);
+    else unknown(place);
+  };
   for (const [key, value] of Object.entries((document ?? {}) as Record<string, unknown>)) {
     if (key !== "client-transport-security" && key !== "peer-transport-security") {
       // an old spelling that only the file has
       const name = key === "experimental-snapshot-catch-up-entries" ? "experimental-snapshot-catchup-entries" : key;
       if (flagTable.has(name) && !notInFile.has(name)) set(name, value);
-      else unknown(key);
+      else setNested(key, value);
       continue;
     }
     if (value === null) continue;

@@ -1,0 +1,33 @@
+/** The YAML of `etcd --config-file` as Go reads it (sigs.k8s.io/yaml, which is YAML 1.1): for etcd, and for a lab, which reads the file before it. */
+import { isScalar, parseAllDocuments, Scalar, visit } from "yaml";
+
+/** Settings whose values people make up. etcd refuses `name: no` as a boolean; files that our members took stay good. */
+const TEXTS = /^(name|proxy|.*-(dir|file|id|name|password|token|user))$/;
+
+/** Booleans and numbers that YAML 1.2 reads otherwise; undefined for all else. */
+function asGoReads(word: string): boolean | number | undefined {
+  if (/^(y|Y|yes|Yes|YES|on|On|ON)$/.test(word)) return true;
+  if (/^(n|N|no|No|NO|off|Off|OFF)$/.test(word)) return false;
+  const [, sign, digits] = /^([+-]?)(\d.*)$/.exec(word) ?? [];
+  const value = Number(digits?.replaceAll("_", "").replace(/^0(?=[0-7]+$)/, "0o"));
+  if (!Number.isFinite(value)) return undefined;
+  return sign === "-" ? -value : value;
+}
+
+/** The first document; of a key that is given twice the last value, and keys in any case. @throws Error where it is no YAML */
+export function parseEtcdYaml(text: string): unknown {
+  // its warnings would go to stderr past the log, and etcd has none
+  const [document] = parseAllDocuments(text, { logLevel: "error", uniqueKeys: false, merge: true });
+  if (document === undefined) return null;
+  if (document.errors[0] !== undefined) throw document.errors[0];
+  visit(document, {
+    Pair(_at, { key, value }) {
+      if (!isScalar(key) || typeof key.value !== "string") return;
+      const name = key.value.toLowerCase();
+      key.value = name;
+      if (isScalar(value) && value.type === Scalar.PLAIN && value.tag === undefined && !TEXTS.test(name))
+        value.value = asGoReads(value.source ?? "") ?? value.value;
+    },
+  });
+  return document.toJS();
+}
