@@ -159,6 +159,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
       "  hashkv      Prints the KV history hash of a given file\n  help        Help about any command\n" +
       "  migrate     Migrates schema of etcd data dir files to make them compatible with different etcd version\n" +
       "  snapshot    Manages etcd node snapshots\n  version     Prints the version of etcdutl\n\nFlags:\n  -h, --help               help for etcdutl\n" +
+      "      --timeout duration   time to wait to obtain a file lock on db file, 0 to block indefinitely\n" +
       '  -w, --write-out string   set the output format (fields, json, protobuf, simple, table) (default "simple")\n\n' +
       'Use "etcdutl [command] --help" for more information about a command.\n';
     expect(await runProgram(etcdutl, [])).toEqual({ code: 0, stdout: usage, stderr: "" });

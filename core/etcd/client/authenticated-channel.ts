@@ -38,7 +38,7 @@ export class AuthenticatedChannel implements Channel {
   }
 
   stream<Request, Response>(method: MethodInfo<Request, Response>, options: CallOptions = {}): ClientStream<Request, Response> {
-    if (!this.credentials.known) return this.inner.stream(method, options);
+    if (!this.credentials.known) return this.inner.stream(method, this.signed(options));
     return laterStream(options, async (own) => {
       await this.credentials.refresh(own);
       return this.inner.stream(method, this.signed(own));

@@ -15,6 +15,13 @@ export class Client {
   range(request: Partial<pb.RangeRequest>, options?: CallOptions): Promise<pb.RangeResponse> {
     return this.call(pb.KVService.Range, request, options);
   }
+  /** The same answer, which comes in chunks (etcd from 3.7 on); all but the keys stands in the last. */
+  async rangeStreamed(request: pb.RangeRequest, options?: CallOptions): Promise<pb.RangeResponse> {
+    const chunks: pb.RangeResponse[] = [];
+    for await (const { rangeResponse } of answersTo(this.channel.stream(pb.KVService.RangeStream, options), request))
+      if (rangeResponse !== undefined) chunks.push(rangeResponse);
+    return pb.RangeResponse.create({ ...chunks.at(-1), kvs: chunks.flatMap(({ kvs }) => kvs) });
+  }
   put(request: Partial<pb.PutRequest>, options?: CallOptions): Promise<pb.PutResponse> {
     return this.call(pb.KVService.Put, request, options);
   }
@@ -66,7 +73,7 @@ export class Client {
   /** The database of one member, chunk by chunk; the last message carries the SHA-256. */
   snapshot(options?: CallOptions): AsyncIterable<pb.SnapshotResponse> {
     const stream = this.channel.stream(pb.MaintenanceService.Snapshot, options);
-    return openSnapshot(stream);
+    return answersTo(stream, pb.SnapshotRequest.create());
   }
 
   close(): void {
@@ -74,9 +81,9 @@ export class Client {
   }
 }
 
-async function* openSnapshot(stream: ClientStream<pb.SnapshotRequest, pb.SnapshotResponse>): AsyncGenerator<pb.SnapshotResponse> {
+async function* answersTo<Request, Response>(stream: ClientStream<Request, Response>, request: Request): AsyncGenerator<Response> {
   // a refused stream tells why in its responses; the write's own failure would say less
-  const written = stream.write(pb.SnapshotRequest.create()).then(
+  const written = stream.write(request).then(
     () => stream.closeWrite(),
     () => undefined,
   );

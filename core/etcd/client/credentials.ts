@@ -15,16 +15,17 @@ const noUser = new EtcdError("UserEmpty").message;
 const notEnabled = new EtcdError("AuthNotEnabled").message;
 
 export class Credentials {
-  private token: string | undefined;
   private asking: Promise<void> | undefined;
 
   /**
    * @param user undefined, or one without password: requests go without a token
    * @param channel where tokens are asked for
+   * @param token one that was got elsewhere, in place of a user: it cannot be renewed
    */
   constructor(
     private readonly user: User | undefined,
     private readonly channel: Channel,
+    private token?: string,
   ) {}
 
   get known(): boolean {
@@ -37,7 +38,7 @@ export class Credentials {
 
   /** Whether the same request may go through with a new token, or, without one, a second time. */
   isWorthAnother(error: unknown): boolean {
-    if (!(error instanceof StatusError)) return false;
+    if (!(error instanceof StatusError) || (!this.known && this.token !== undefined)) return false;
     return error.message === oldRevision || (this.known && (error.message === invalidToken || error.message === noUser));
   }
 

@@ -11,6 +11,7 @@ import { labChannel } from "./lab-link.ts";
 import { type ZapLog, createLog } from "./log.ts";
 import { LogOutputError } from "./log-outputs.ts";
 import { LevelPanic, logSettings } from "./log-settings.ts";
+import { removedFlags } from "./removed-flags.ts";
 import { FlagValues, type Settings, SettingsError, UNSET_ADVERTISE, settingsOf } from "./settings.ts";
 import { SelfSignedError } from "./self-signed-files.ts";
 import { ConfigFileExit, ConflictError, type Note, type Source, addEnvironment, readConfigFile } from "./sources.ts";
@@ -99,6 +100,8 @@ async function configure(argv: readonly string[], env: Environment, flags: Parse
       const deprecated = flagTable.get(name)?.deprecated;
       if (deprecated !== undefined) log.warn(deprecated);
     }
+    const today = removedFlags(values);
+    if (Object.keys(today).length > 0) log.warn("flags that etcd 3.7 no longer has, and what they are called there", today);
     running(log);
     return { log, settings };
   } catch (error) {

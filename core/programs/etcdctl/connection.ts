@@ -55,7 +55,7 @@ export class Connection {
       ...(receiveBytes > 0 ? { receiveBytesMax: receiveBytes } : {}),
     };
     const channel = this.dial(this.endpoints);
-    this.credentials = new Credentials(user, channel);
+    this.credentials = new Credentials(user, channel, flags.string("auth-jwt-token") || undefined);
     this.client = new Client(authenticated(channel, this.credentials));
     this.opened.push(this.client);
   }
@@ -141,7 +141,7 @@ function textOf(error: StatusError): string {
 async function userOf(flags: ConnectionFlags, io: ProgramIo, prompt: string): Promise<User | undefined> {
   const user = flags.string("user");
   const password = flags.string("password");
-  if (user === "") return undefined;
+  if (user === "" || flags.string("auth-jwt-token") !== "") return undefined;
   if (password !== "") return { name: user, password };
   const colon = user.indexOf(":");
   if (colon >= 0) return { name: user.slice(0, colon), password: user.slice(colon + 1) };

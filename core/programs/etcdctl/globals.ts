@@ -20,6 +20,7 @@ export const globalFlags: readonly FlagDefinition[] = [
   { name: "cert", kind: "string", default: "", usage: "identify secure client using this TLS certificate file" },
   { name: "key", kind: "string", default: "", usage: "identify secure client using this TLS key file" },
   { name: "cacert", kind: "string", default: "", usage: "verify certificates of TLS-enabled secure servers using this CA bundle" },
+  { name: "auth-jwt-token", kind: "string", default: "", usage: "JWT token used for authentication, in place of --user and --password" },
   { name: "user", kind: "string", default: "", usage: "username[:password] for authentication" },
   { name: "password", kind: "string", default: "", usage: "password for authentication" },
   { name: "discovery-srv", shorthand: "d", kind: "string", default: "", usage: "domain name to query for SRV records describing cluster endpoints" },

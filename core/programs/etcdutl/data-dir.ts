@@ -7,6 +7,7 @@ import { nodeClock } from "../../ground/platform/node/clock.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
 import { type Command, Exit, ExitError, exactlyOne } from "../cobra/command.ts";
+import type { FlagSet } from "../cobra/flags.ts";
 import { formatDuration } from "../go/duration.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
 import type { ProgramIo } from "../program.ts";
@@ -15,19 +16,19 @@ import { openAtRest } from "./at-rest.ts";
 import { reported } from "./failure.ts";
 import { migrateCommand } from "./migrate.ts";
 import { databaseOf, existing } from "./paths.ts";
-import { consoleLog } from "./tree.ts";
+import { consoleLog, patienceOf } from "./tree.ts";
 
 /** How long a lock is waited for before it is told, ms. */
 const TOLD_AFTER_MS = 1000;
 
 /** Opens a data-dir's database, waiting for a running member to let it go. */
-async function openWaiting(io: ProgramIo, dataDir: string, shown: string): Promise<Backend> {
+async function openWaiting(io: ProgramIo, dataDir: string, shown: string, flags: FlagSet): Promise<Backend> {
   await existing(databaseOf(dataDir), shown);
   const tell = (): void =>
     io.stderr.write(
       `waiting for etcd to close and release its lock on ${JSON.stringify(shown)}. To defrag a running etcd instance, use \`etcdctl defrag\` instead.\n`,
     );
-  return whenUnlocked(io, () => openAtRest(dataDir), { late: { afterMs: TOLD_AFTER_MS, tell } });
+  return whenUnlocked(io, () => openAtRest(dataDir), { ...patienceOf(flags), late: { afterMs: TOLD_AFTER_MS, tell } });
 }
 
 /** Hashing needs no leases: nothing is attached and nothing can expire. */
@@ -51,7 +52,7 @@ const defrag: Command = {
     const dataDir = flags.string("data-dir");
     await reported(
       async () => {
-        const backend = await openWaiting(io, io.path(dataDir), databaseOf(dataDir));
+        const backend = await openWaiting(io, io.path(dataDir), databaseOf(dataDir), flags);
         try {
           await backend.commit();
           const path = databaseOf(dataDir);
@@ -82,7 +83,7 @@ const hashkv: Command = {
     const answer = await reported(async () => {
       const path = io.path(flags.args[0]!);
       await existing(path, flags.args[0]!);
-      const backend = await whenUnlocked(io, () => openBackend(nodeDisk, nodeClock, path));
+      const backend = await whenUnlocked(io, () => openBackend(nodeDisk, nodeClock, path), patienceOf(flags));
       try {
         const store = await openStore({ backend, clock: nodeClock, leases: unattached });
         try {

@@ -14,7 +14,7 @@ import { requestOf } from "./backup/log.ts";
 import { openAtRest } from "./at-rest.ts";
 import { reported } from "./failure.ts";
 import { databaseOf, existing, snapOf, walOf } from "./paths.ts";
-import { consoleLog } from "./tree.ts";
+import { consoleLog, patienceOf } from "./tree.ts";
 
 interface Version {
   readonly major: number;
@@ -140,7 +140,7 @@ export const migrateCommand: Command = {
     const dataDir = io.path(flags.string("data-dir"));
     await reported(async () => {
       await existing(databaseOf(dataDir), databaseOf(flags.string("data-dir")));
-      const backend = await whenUnlocked(io, () => openAtRest(dataDir));
+      const backend = await whenUnlocked(io, () => openAtRest(dataDir), patienceOf(flags));
       try {
         await migrate(backend, dataDir, target, flags.bool("force"), io);
       } finally {

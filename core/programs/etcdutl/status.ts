@@ -9,6 +9,7 @@ import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
 import { reported } from "./failure.ts";
+import { patienceOf } from "./tree.ts";
 
 export interface SnapshotStatus {
   readonly hash: number;
@@ -73,7 +74,7 @@ export const statusCommand: Command = {
     const status = await reported(async () => {
       const path = io.path(flags.args[0]!);
       await existing(path, flags.args[0]!);
-      return whenUnlocked(io, () => snapshotStatus(path, true));
+      return whenUnlocked(io, () => snapshotStatus(path, true), patienceOf(flags));
     });
     io.stdout.write(print(status, flags.string("write-out")));
     return Exit.Success;

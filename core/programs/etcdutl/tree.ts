@@ -1,5 +1,5 @@
 /** etcdutl's commands and how it logs: zap's console form on stderr. */
-import type { FlagDefinition } from "../cobra/flags.ts";
+import type { FlagDefinition, FlagSet } from "../cobra/flags.ts";
 import { type Command, commandName } from "../cobra/command.ts";
 import { defaultText } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
@@ -30,7 +30,20 @@ const writeOut: FlagDefinition = {
   usage: "set the output format (fields, json, protobuf, simple, table)",
 };
 
-export const inheritedFlags: readonly FlagDefinition[] = [writeOut];
+/** Of 3.7, where it is 10s; a 3.6 waits for ever. */
+const timeout: FlagDefinition = {
+  name: "timeout",
+  kind: "duration",
+  default: "0",
+  usage: "time to wait to obtain a file lock on db file, 0 to block indefinitely",
+};
+
+export const inheritedFlags: readonly FlagDefinition[] = [writeOut, timeout];
+
+/** How long a database that another program has is waited for. */
+export function patienceOf(flags: FlagSet): { readonly limitMs: number } {
+  return { limitMs: flags.durationMs("timeout") || Number.POSITIVE_INFINITY };
+}
 
 function flagLines(flags: readonly FlagDefinition[]): string {
   const shown = flags.filter((flag) => !flag.hidden).sort((a, b) => (a.name < b.name ? -1 : 1));

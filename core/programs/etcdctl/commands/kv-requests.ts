@@ -19,6 +19,7 @@ export const getFlags: readonly FlagDefinition[] = [
   { name: "max-create-rev", kind: "int", default: "0", usage: "Maximum create revision" },
   { name: "min-mod-rev", kind: "int", default: "0", usage: "Minimum modification revision" },
   { name: "max-mod-rev", kind: "int", default: "0", usage: "Maximum modification revision" },
+  { name: "stream", kind: "bool", default: "false", usage: "Use the RangeStream RPC" },
 ];
 
 export const putFlags: readonly FlagDefinition[] = [

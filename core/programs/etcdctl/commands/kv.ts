@@ -12,7 +12,8 @@ const get: Command = {
   run(flags, io) {
     const request = getRequest(flags);
     return connected(flags, io, async (connection) => {
-      const response = await connection.ask((options) => connection.client.range(request, options));
+      const { client } = connection;
+      const response = await connection.ask((options) => (flags.bool("stream") ? client.rangeStreamed(request, options) : client.range(request, options)));
       const format = flags.string("write-out");
       if (flags.bool("count-only") && format !== "fields") throw bad("--count-only is only for `--write-out=fields`");
       if (flags.bool("print-value-only") && format !== "simple") throw bad("print-value-only is only for `--write-out=simple`");

@@ -16,7 +16,7 @@ const TOTAL_EVERY_MS = 30_000;
 function destinationFlags(flags: FlagSet, destination: string): ConnectionFlags {
   const own: Readonly<Record<string, string>> = { cert: "dest-cert", key: "dest-key", cacert: "dest-cacert", user: "dest-user", password: "dest-password" };
   return {
-    string: (name) => (name.startsWith("discovery-srv") ? "" : flags.string(own[name] ?? name)),
+    string: (name) => (name.startsWith("discovery-srv") || name === "auth-jwt-token" ? "" : flags.string(own[name] ?? name)),
     bool: (name) => (name === "insecure-skip-tls-verify" ? false : flags.bool(name === "insecure-transport" ? "dest-insecure-transport" : name)),
     int: (name) => flags.int(name),
     durationMs: (name) => flags.durationMs(name),

@@ -1,0 +1,23 @@
+/** Flags that work here and that etcd 3.7 refuses: who practises with them is to learn what they are called today. */
+import { flagTable, gateFlags } from "./flag-table.ts";
+import type { FlagValues } from "./settings.ts";
+
+const OTHERS: Readonly<Record<string, string>> = {
+  discovery: "--discovery-endpoints and --discovery-token",
+  "discovery-proxy": "--discovery-endpoints and --discovery-token",
+  debug: "--log-level=debug",
+  "log-output": "--log-outputs",
+  "experimental-warning-unary-request-duration": "--warning-unary-request-duration",
+};
+
+/** Today's form of each such flag that was given, by its old name. */
+export function removedFlags(values: FlagValues): Record<string, string> {
+  const today: Record<string, string> = {};
+  for (const name of values.names()) {
+    const { means } = flagTable.get(name)!;
+    const gate = gateFlags[name];
+    const successor = gate !== undefined ? `--feature-gates=${gate}=${values.bool(name)}` : means !== undefined ? `--${means}` : OTHERS[name];
+    if (successor !== undefined && values.own(name) !== "") today[`--${name}`] = successor;
+  }
+  return today;
+}
