@@ -1,5 +1,5 @@
 /** Tools that read a database which somebody has open wait as etcd's own do. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
@@ -21,7 +21,8 @@ let path: string;
 let holder: Backend;
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), "quorum-waiting-"));
-  path = join(folder, "db");
+  mkdirSync(join(folder, "member", "snap"), { recursive: true });
+  path = join(folder, "member", "snap", "db");
   holder = await openBackend(nodeDisk, nodeClock, path);
   await holder.commit();
 });
@@ -66,6 +67,19 @@ it.each<[string, Program, readonly string[]]>([
   expect(await given).toEqual({ code: 130, text: "" });
   await holder.close();
   expect((await patient).code).toBe(0);
+});
+
+it("etcdutl waits no longer than --timeout", async () => {
+  for (const argv of [
+    ["hashkv", path],
+    ["snapshot", "status", path],
+    ["defrag", "--data-dir", folder],
+    ["migrate", "--data-dir", folder, "--target-version=3.5"],
+  ]) {
+    const { code, text } = await run(etcdutl, [...argv, "--timeout=1ms"]);
+    expect(text).toContain(`failed to open database ${path}: timeout`);
+    expect(code).toBe(1);
+  }
 });
 
 it("etcd-dump-db waits no longer than it is told to", async () => {

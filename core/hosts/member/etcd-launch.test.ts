@@ -49,6 +49,16 @@ describe("an etcd command line of a host", () => {
       "enable-v2": true,
     });
   });
+  it("reads that file as etcd does, so that no path of it stays as it was written", () => {
+    writeFileSync(join(tree.root, "odd.yml"), "data-dir: /a\ndata-dir: /b\nWAL-dir: /w\npre-vote: no\ndiscovery-config: {client: {secure: {key: /k}}}\n");
+    realCommand(["--config-file=/odd.yml"], {}, tree, "/", join(folder, "odd.yml"));
+    expect(parse(readFileSync(join(folder, "odd.yml"), "utf8"))).toMatchObject({
+      "data-dir": `${tree.root}/b`,
+      "wal-dir": `${tree.root}/w`,
+      "pre-vote": false,
+      "discovery-config": { client: { secure: { key: `${tree.root}/k` } } },
+    });
+  });
   it("has the v2 API, which the playbook writes to, unless it says otherwise", () => {
     const argsOf = (args: string[], env: Record<string, string> = {}): readonly string[] => realCommand(args, env, tree, "/", join(folder, "y")).args;
     expect(argsOf(["--name=m1"])).toEqual(["--name=m1", "--enable-v2=true"]);

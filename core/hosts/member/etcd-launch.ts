@@ -24,6 +24,9 @@ const PATH_FLAGS = new Set([
   "peer-client-cert-file",
   "peer-client-key-file",
   "peer-crl-file",
+  "discovery-cert",
+  "discovery-key",
+  "discovery-cacert",
 ]);
 
 /** A list whose items are paths, or one of these words. */
@@ -143,7 +146,8 @@ function isConfig(value: unknown): value is Config {
 
 function withRealPaths(config: Config, tree: HostFiles, cwd: string): Config {
   const real = (name: string, value: unknown): unknown => {
-    if (typeof value === "string" && PATH_FLAGS.has(name)) return realPath(value, tree, cwd);
+    // in the block discovery-config they are cert, key and cacert
+    if (typeof value === "string" && (PATH_FLAGS.has(name) || PATH_FLAGS.has(`discovery-${name}`))) return realPath(value, tree, cwd);
     if (name === LOG_OUTPUTS && Array.isArray(value)) return value.map((one) => (typeof one === "string" ? realOutput(one, tree, cwd) : (one as unknown)));
     return isConfig(value) ? withRealPaths(value, tree, cwd) : value;
   };

@@ -88,6 +88,14 @@ describe("configuration file", () => {
     expect(member).toMatchObject({ name: "m1", dataDir: "/var/lib/etcd", snapshotCount: 500, backendBatchIntervalMs: 50, strictReconfigCheck: false });
     expect(member.listenClientUrls).toEqual(["http://10.0.0.1:2379", "http://127.0.0.1:2379"]);
   });
+  it("a name is a text also where YAML 1.1 sees something else, and a quoted word is no boolean", async () => {
+    expect((await read("name: no\ninitial-cluster-token: 1_0\n")).member).toMatchObject({ name: "no", initialClusterToken: "1_0" });
+    await expect(read("pre-vote: 'yes'\n")).rejects.toThrow("cannot unmarshal string");
+  });
+  it("discovery stands in a block", async () => {
+    const { discovery } = await read("discovery-config:\n  token: t\n  client:\n    endpoints: [h1:1, h2:1]\n    auth: {username: u, password: p}\n");
+    expect(discovery).toMatchObject({ kind: "v3", plan: { token: "t", endpoints: ["h1:1", "h2:1"], user: "u", password: "p" } });
+  });
   it("TLS stands in its two blocks and nowhere else", async () => {
     const { tls } = await read(
       "client-transport-security:\n  cert-file: /a.crt\n  key-file: /a.key\n  allowed-hostname: [h]\npeer-transport-security:\n  client-cert-auth: true\n  auto-tls: true\n  allowed-cn: [a, b]\n  skip-client-san-verification: true\n",

@@ -125,7 +125,7 @@ function checkHosts(flag: string, urls: readonly string[]): void {
 /** @throws SettingsError for the mode; a retention that is none is told when the member starts, as etcd does it */
 function autoCompaction(values: FlagValues): AutoCompaction | RetentionError | undefined {
   const mode = values.text("auto-compaction-mode");
-  const retention = values.text("auto-compaction-retention");
+  const retention = values.text("auto-compaction-retention") || "0";
   if (mode === "") throw new SettingsError("undefined auto-compaction-mode");
   if (mode !== "periodic" && mode !== "revision") throw new SettingsError(`unknown auto-compaction-mode ${JSON.stringify(mode)}`);
   const plain = /^\+?\d+$/.test(retention) ? Number(retention) : undefined;

@@ -40,6 +40,9 @@ export const pinnedReleases: readonly Release[] = readdirSync(here, { withFileTy
   .map(({ name }) => pinned(name))
   .sort((a, b) => b.version.localeCompare(a.version, "en", { numeric: true }));
 
+/** @param minor "3.6" */
+export const newestOf = (minor: string): Release => pinnedReleases.find(({ version }) => version.startsWith(`${minor}.`))!;
+
 /** A folder is complete as soon as it is there. */
 export const isBuilt = (release: Release): boolean => existsSync(release.folder);
 

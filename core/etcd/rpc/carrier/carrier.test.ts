@@ -424,6 +424,33 @@ describe("connections", () => {
     channel.close();
   });
 
+  it("a client that closes takes along the streams of a connection that is draining", async () => {
+    const channel = connect(url);
+    const stream = channel.stream(method("Chat"));
+    await stream.write(request("one"));
+    await stream.responses[Symbol.asyncIterator]().next();
+    const drained = carrier.drain();
+    await eventually(() => !channel.ready);
+    expect(carrier.connections).toBe(1);
+    channel.close();
+    await drained;
+    expect(carrier.connections).toBe(0);
+  });
+
+  it("a connection may say nothing for an hour", async () => {
+    vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+    const [silent, later] = [connectTcp(port.port, "127.0.0.1"), connectTcp(port.port, "127.0.0.1")];
+    const ask = async (socket: typeof silent): Promise<string> => (await socket.end("GET /a HTTP/1.0\r\n\r\n").toArray()).join("");
+    try {
+      // connections are accepted in their order
+      await ask(later);
+      vi.advanceTimersByTime(3_600_000);
+    } finally {
+      vi.useRealTimers();
+    }
+    expect(await ask(silent)).toContain("1.1 /a");
+  });
+
   it("garbage does not hurt the others", async () => {
     const socket = connectTcp(port.port, "127.0.0.1");
     socket.write(Buffer.concat([Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"), Buffer.alloc(1000, 0xee)]));
