@@ -140,7 +140,14 @@ async function trial(bin, lib, folder, signal) {
   await run(program("etcdutl"), ["snapshot", "status", join(folder, "copy.db"), "-w", "table"], signal);
   const { id } = await window.call("terminal.open", { host: "m1", columns: 80, rows: 24 });
   const shown = window.next((frame) => JSON.stringify(frame).includes("trial-3"), signal);
-  await window.call("terminal.input", { id, data: "etcdctl get a | sed s/1/2/; ls /etc; echo trial-$((1 + 2))\r" });
+  // of the last member, whose cache is the one that stays
+  const ctl = `ETCDCTL_ENDPOINTS=${endpoints.at(-1)} etcdctl`;
+  const line = [
+    String.raw`printf 'mod("b") = "0"\n\nput b 1\nget b\ndel c\n\n\n' | ${ctl} txn`,
+    ...["put c 1", "del c", "lease grant 60", "get a | sed s/1/2/"].map((words) => `${ctl} ${words}`),
+    "ls /etc; echo trial-$((1 + 2))",
+  ];
+  await window.call("terminal.input", { id, data: `${line.join("; ")}\r` });
   await shown;
   for (const { pid } of members) await keep(pid, join(lib, "etcd.cache"), signal);
   await keep(lab.pid, join(lib, "quorum-lab.cache"), signal);
