@@ -202,6 +202,8 @@ describe("a lab", () => {
     lab.start();
     await lab.close();
     expect(members.map((member) => member.signals.includes("SIGTERM") || member.signals.includes("SIGKILL"))).toEqual([true, true, true]);
+    // none waits for its clients
+    for (const { heard } of members) expect(heard).toContainEqual({ type: "hurry" });
   });
 });
 

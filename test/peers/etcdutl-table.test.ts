@@ -175,6 +175,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
       "name",
       "skip-hash-check",
       "wal-dir",
+      "timeout",
     ]);
   });
 
