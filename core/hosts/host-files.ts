@@ -42,7 +42,18 @@ Restart=on-failure
 WantedBy=multi-user.target
 `;
 
-const FOLDERS = ["/root", "/opt", "/tmp", "/var/lib", "/var/log", "/etc/kubernetes", "/usr/local/bin", "/usr/local/share/ca-certificates", "/home"];
+const FOLDERS = [
+  "/root",
+  "/opt",
+  "/tmp",
+  "/var/lib",
+  "/var/log",
+  "/etc/cron.d",
+  "/etc/kubernetes",
+  "/usr/local/bin",
+  "/usr/local/share/ca-certificates",
+  "/home",
+];
 
 export interface HostPlan {
   readonly all: readonly HostAddress[];

@@ -57,6 +57,7 @@ inLab("on hosts with systemd", { voters: 1, spare: 1 }, () => {
   it("files are of whoever has made them: etcd, or a user's etcdctl", async () => {
     await says("etcdctl defrag", "Finished");
     expect(await out("find /var/lib/etcd ! -user etcd")).toBe("");
+    await says("sudo -u etcd etcdutl snapshot restore /tmp/s.db --data-dir /tmp/r", / \/tmp\/s.db: permission denied/);
     await says("sudo -u etcd etcdctl snapshot save /opt/s.db", "open /opt/s.db.part: permission denied");
     expect(await out("systemctl stop etcd; etcdutl defrag --data-dir /var/lib/etcd; find /var/lib/etcd ! -user etcd")).toBe("/var/lib/etcd/member/snap/db");
   });

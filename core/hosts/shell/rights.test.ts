@@ -34,6 +34,7 @@ it.each([
   ["chmod 2777 d; sudo -u ann touch d/g; stat -c %U:%G d/g", "ann:etcd"],
   ["chgrp etcd secret; usermod -aG etcd ann; sudo -u ann cat secret; id -Gn ann", "s\nann etcd"],
   ["su ann -c 'for t in -r -w -O; do test $t d/f; echo $?; done'", "0\n1\n1"],
+  ["su ann -c 'test -L shut/f; echo $?; kill -0 100'", "1\nbash: line 1: kill: (100) - Operation not permitted"],
   ["su ann -c 'ps -o user=,args=' | grep -c '^ann '", "1"],
 ])("%s", async (script, expected) => expect(await said(script)).toBe(expected));
 

@@ -12,8 +12,13 @@ const LAST_WORDS_MS = 200;
 export async function runScript(script: string, options: Omit<ShellSessionOptions, "interactive">, signal: AbortSignal): Promise<number> {
   const session = new ShellSession({ ...options, interactive: false });
   try {
+    const lines = script.split(/\r?\n/);
+    let read = 0;
     for (const command of commandsOf(script)) {
-      await session.run(command, signal);
+      const own = command.split("\n");
+      const first = Math.max(read, lines.indexOf(own[0]!, read));
+      read = first + own.length;
+      await session.run(command, signal, first + 1);
       if (session.ended || signal.aborted) break;
     }
     if (signal.aborted) return session.status;

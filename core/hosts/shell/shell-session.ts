@@ -80,13 +80,13 @@ export class ShellSession {
     return `${name}@${this.host.name}:${shown}${uid === 0 ? "#" : "$"} `;
   }
 
-  /** Runs one whole command; gives its exit code. `signal` aborts with reason "SIGINT" or "SIGTERM". */
-  async run(source: string, signal: AbortSignal): Promise<number> {
+  /** Runs one whole command; gives its exit code. `signal` aborts with reason "SIGINT" or "SIGTERM". @param line where it stands in its script */
+  async run(source: string, signal: AbortSignal, line = 1): Promise<number> {
     const frame = this.frames.at(-1);
     if (frame === undefined) return this.lastStatus;
     if (frame.host.off === true && !/^\s*(fault|exit|logout)\b/.test(source)) return this.cutOff(frame);
     if (!frame.loggedIn) await logIn(frame, signal);
-    this.lastStatus = frame.shell.state.ended ? frame.shell.state.status : await frame.shell.run(frame.remarks.pasted(source), signal);
+    this.lastStatus = frame.shell.state.ended ? frame.shell.state.status : await frame.shell.run(frame.remarks.pasted(source), signal, line);
     if (this.options.inner !== true) this.options.world.onCommand?.(frame.host.name, source.trim(), this.lastStatus);
     if (frame.shell.state.ended) {
       this.frames.splice(this.frames.indexOf(frame), 1);

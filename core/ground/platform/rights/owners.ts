@@ -8,7 +8,7 @@
 import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, sep } from "node:path";
 import { replaceFile } from "../node/replace-file.ts";
-import { becomeUser, type User } from "./user.ts";
+import { becomeUser, forgetUsers, type User } from "./user.ts";
 
 export interface Ownership {
   readonly uid: number;
@@ -88,6 +88,7 @@ export class Owners {
 
   close(): void {
     if (trees.get(this.root) === this) trees.delete(this.root);
+    if (trees.size === 0) forgetUsers();
   }
 
   private key(path: string): string {

@@ -31,3 +31,8 @@ export function asUser<T>(user: User, work: () => T): T {
 export function becomeUser(user: User): void {
   ofProcess = user;
 }
+
+/** When no host is left: promises are quick again. */
+export function forgetUsers(): void {
+  acting.disable();
+}

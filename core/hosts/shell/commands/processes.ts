@@ -9,13 +9,17 @@ export function allProcesses(shell: ShellControl): ProcessRow[] {
   return [
     { pid: 1, user: "root", state: "Ss", startedAt: host.processes()[0]?.startedAt ?? Date.now(), command: "/sbin/init" },
     ...host.processes(),
-    ...processes.list().map(({ process, line, startedAt }) => ({
-      pid: process.pid,
-      user: process.user.name,
-      state: process.stoppedBy === undefined ? "S" : "T",
-      startedAt,
-      command: line,
-    })),
+    // a unit's shell is listed as that service
+    ...processes
+      .list()
+      .filter(({ line }) => !host.processes().some(({ command, state }) => command === line && state.endsWith("s")))
+      .map(({ process, line, startedAt }) => ({
+        pid: process.pid,
+        user: process.user.name,
+        state: process.stoppedBy === undefined ? "S" : "T",
+        startedAt,
+        command: line,
+      })),
   ];
 }
 

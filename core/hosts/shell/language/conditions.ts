@@ -38,9 +38,9 @@ export const isNumeric = (operator: string): boolean => operator in COMPARED;
 export const isBinary = (operator: string): boolean => isNumeric(operator) || /^(==?|!=|<|>|=~|-nt|-ot|-ef)$/.test(operator);
 
 /** @returns undefined also where links go in circles */
-function statOf(path: string): Stats | undefined {
+function statOf(path: string, look = statSync): Stats | undefined {
   try {
-    return statSync(path, { throwIfNoEntry: false });
+    return look(path, { throwIfNoEntry: false });
   } catch {
     return undefined;
   }
@@ -110,11 +110,7 @@ export class Conditions {
   private linked(name: string): boolean {
     const slash = name.lastIndexOf("/");
     const folder = this.real(slash < 0 ? "." : name.slice(0, slash) || "/");
-    return (
-      folder !== undefined &&
-      statOf(folder) !== undefined &&
-      lstatSync(`${folder}/${name.slice(slash + 1)}`, { throwIfNoEntry: false })?.isSymbolicLink() === true
-    );
+    return folder !== undefined && statOf(`${folder}/${name.slice(slash + 1)}`, lstatSync)?.isSymbolicLink() === true;
   }
 
   /** All but `==`, `!=` and `=~`, which each of the two commands reads in its own way. */

@@ -142,6 +142,8 @@ const tables = new WeakMap<ShellHost, { nextPid: number; readonly rows: Map<numb
 
 /** A host's processes as one login has them: it sees all, and what it has started itself ends with it. */
 export class Processes {
+  /** its `$$` means the line that runs */
+  login: { readonly pid: number; readonly process: Process } | undefined;
   private readonly table;
   private readonly own = new Map<Process, Promise<unknown>>();
 
@@ -175,7 +177,9 @@ export class Processes {
 
   /** kill(2), for a shell's process or one of the host's services. @returns what is wrong */
   signal(pid: number, signal: string): string | undefined {
-    const process = this.table.rows.get(pid)?.process;
+    // nobody could let a stopped login go on
+    if (pid === this.login?.pid && STOPPING.has(signal)) return undefined;
+    const process = (pid === this.login?.pid ? this.login : this.table.rows.get(pid))?.process;
     const owner = pid === 1 ? "root" : (process?.user.name ?? this.host.processes().find((row) => row.pid === pid)?.user);
     if (owner !== undefined && currentUser().uid !== 0 && currentUser().name !== owner) return "Operation not permitted";
     process?.kill(signal);

@@ -66,7 +66,8 @@ export class Programs {
     const { argv, env, cwd, descriptors, process } = start;
     const files = this.host.files;
     const input = descriptors.get(0);
-    const stderr = outputOf(descriptors.get(2), process);
+    // an error of the disk names the path on this machine
+    const stderr = outputOf(descriptors.get(2), process, (text) => text.replaceAll(`${files.root}/`, "/"));
     const io: ProgramIo = {
       argv: argv.slice(1),
       env,
@@ -165,7 +166,7 @@ function inputOf(file: OpenFile | undefined, process: Process): ProgramInput {
   return { [Symbol.asyncIterator]: read, ...(file?.input?.seeks === true ? { unread: (data: Buffer) => file.unread(data) } : {}) };
 }
 
-function outputOf(file: OpenFile | undefined, process: Process): ProgramOutput {
+function outputOf(file: OpenFile | undefined, process: Process, shown?: (text: string) => string): ProgramOutput {
   const output = file?.output;
   const write = (bytes: Buffer): void => {
     if (output?.write(bytes) === false) process.kill("SIGPIPE");
@@ -179,7 +180,7 @@ function outputOf(file: OpenFile | undefined, process: Process): ProgramOutput {
     },
     write: (data) => {
       // a copy: programs use their buffers again
-      const bytes = Buffer.from(data as Buffer);
+      const bytes = typeof data === "string" ? Buffer.from(shown?.(data) ?? data) : Buffer.from(data);
       if (process.stoppedBy === undefined) write(bytes);
       else held.push(bytes);
     },

@@ -12,6 +12,7 @@ import { Shell } from "./shell.ts";
 import { OpenFile, terminalInput } from "./streams.ts";
 import { readSource } from "./syntax.ts";
 import { asUser, ROOT, type User } from "../../../ground/platform/rights/user.ts";
+import { exitCodeOf } from "./signals.ts";
 
 export type OwnCommand = (io: ProgramIo) => Promise<number>;
 
@@ -62,12 +63,12 @@ export class TypedShell {
     shell.pid = shell.process.pid;
     shell.interactive = interactive;
     for (const one of ["expand_aliases", "extglob"]) shell.shopts.add(one);
-    this.state = shell;
+    this.state = processes.login = shell;
     this.evaluator = new Evaluator(shell, { ...options, startShell: (start) => startShell(start, { ...options, onUnknown: undefined }) }, reader?.(shell));
   }
 
   /** Runs one whole command. Never rejects for what the command did; gives its exit code. */
-  async run(typed: string, signal: AbortSignal): Promise<number> {
+  async run(typed: string, signal: AbortSignal, line = 1): Promise<number> {
     const { state: shell } = this;
     const source = withAliases(typed, shell.aliases);
     const reading = readSource(source);
@@ -75,14 +76,16 @@ export class TypedShell {
       shell.complain(reading.message);
       return (shell.status = 2);
     }
-    shell.source = { text: `${source}\n`, line: 1 };
-    const process: Process = this.options.processes.make();
+    shell.source = { text: `${source}\n`, line };
+    const process: Process = asUser(this.options.user, () => this.options.processes.make());
     shell.process = process;
     const unfollow = process.follow(signal);
     try {
       for (const statement of reading.script.commands) await asUser(this.options.user, () => this.evaluator.statement(statement, true));
     } catch (jump) {
       if (jump instanceof ExitJump) await this.end(jump.status);
+      // `kill $$` ends a script
+      else if (jump instanceof SignalJump && jump.signal !== "PIPE" && !signal.aborted && !shell.interactive) await this.end(exitCodeOf(jump.signal));
       else if (jump instanceof SignalJump) shell.status = jump.signal === "TERM" ? 143 : 130;
       else if (jump instanceof ReturnJump || jump instanceof LineJump) shell.status = jump.status;
       else if (!(jump instanceof LoopJump)) throw jump;

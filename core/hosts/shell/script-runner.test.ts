@@ -1,0 +1,17 @@
+import { expect, it, onTestFinished } from "vitest";
+import { runScript } from "./script-runner.ts";
+import { CapturingTerminal } from "./terminal.ts";
+import { smallWorld } from "./testing/small-world.ts";
+
+it.each([
+  ["# first\n\necho $LINENO\nif true; then\n  echo $LINENO\nfi\necho $LINENO", "3\n5\n7\n", 0],
+  ["trap 'echo told' USR1\nkill -USR1 $$\necho on", "told\non\n", 0],
+  ["trap 'echo cleaned up' EXIT\nkill $$\necho on", "cleaned up\n", 143],
+  ["trap 'echo cleaned up' EXIT\nexec > >(sed 's/^/log: /')\necho on", "log: on\nlog: cleaned up\n", 0],
+  ["alias ec='echo a \\\n  b'\nec", "a b\n", 0],
+])("quorum-lab sh runs %j as bash would", async (script, out, code) => {
+  const [world, terminal] = [smallWorld(), new CapturingTerminal()];
+  onTestFinished(() => world.remove());
+  const status = await runScript(script, { world, host: world.host("m1")!, terminal }, new AbortController().signal);
+  expect([terminal.stdout.toString(), status]).toEqual([out, code]);
+});
