@@ -19,6 +19,7 @@ export const startCluster: StartCluster = async ({ members = 3, tls = false, kub
       clock: nodeClock,
       spawnMember: spawnNodeMember,
       etcdProgram: etcdProgram(),
+      literalAddresses: true,
       // nobody types here
       programs: {},
     });

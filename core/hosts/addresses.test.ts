@@ -1,5 +1,6 @@
 import { createServer } from "node:net";
 import { describe, expect, it } from "vitest";
+import { fold, FOLDED_PORTS } from "../ground/platform/folded-addresses.ts";
 import { hostAddressBook } from "../programs/host-address-book.ts";
 import { hostAddresses, planAddresses } from "./addresses.ts";
 
@@ -28,6 +29,18 @@ describe("a host's address book", () => {
     const book = hostAddressBook(hostAddresses("m2", own(4), own(1)));
     expect(book.resolve({ host: "127.0.1.1", port: 2380 })).toEqual({ host: "127.0.4.1", port: 2380 });
     expect(book.resolve({ host: "127.0.0.1", port: 2379 })).toEqual({ host: "127.0.4.2", port: 2379 });
+  });
+  it("folds the addresses of all hosts of all labs onto different ports of 127.0.0.1", () => {
+    const book = hostAddressBook({ ...hostAddresses("m2", own(4), own(1)), folded: true });
+    const listening = book.listenAt({ host: "0.0.0.0", port: 2379 });
+    expect(listening).toEqual({ host: "127.0.0.1", port: 24_840 });
+    for (const host of ["m2", "localhost", "127.0.4.2", "127.0.1.2"]) expect(book.resolve({ host, port: 2379 })).toEqual(listening);
+    expect(book.resolve(listening)).toEqual(listening);
+    expect(book.resolve({ host: "m1", port: 0 }).host).toBe("127.0.4.1");
+    expect(() => book.listenAt({ host: "m1", port: 2379 })).toThrow("EADDRNOTAVAIL");
+    const hosts = Array.from({ length: 400 }, (_, at) => `127.0.${1 + Math.floor(at / 10)}.${at % 10}`);
+    const ports = [...FOLDED_PORTS, ...hosts.flatMap((host) => FOLDED_PORTS.map((port) => fold({ host, port }).port))];
+    expect(new Set(ports).size).toBe(ports.length);
   });
   it("maps ports where all hosts share one address", () => {
     const shared = [

@@ -1,13 +1,16 @@
 /**
  * Loopback addresses of a lab's hosts. Where the system binds all of 127/8, each host has an address of its own
  * (127.0.1.1, 127.0.1.2, ...) with etcd's usual ports; a second lab at the same time takes the next block (127.0.2.x).
- * Where only 127.0.0.1 can be bound, each host has ports of its own on it.
+ * Where only 127.0.0.1 can be bound, hosts have the same addresses, folded onto ports of that one. For programs that ask no address book
+ * there is a third form: all hosts share 127.0.0.1, and their files name ports of their own.
  */
 import { createServer, type Server } from "node:net";
+import { fold, FOLDED_PORTS } from "../ground/platform/folded-addresses.ts";
 import type { HostAddresses } from "../ground/probe/channel.ts";
 
 const CLIENT_PORT = 2379;
 const PEER_PORT = 2380;
+const METRICS_PORT = 2381;
 /** kube-apiserver's --secure-port */
 export const APISERVER_PORT = 6443;
 /** etcd's client port before 2.0, which old texts still name */
@@ -27,6 +30,8 @@ export interface HostAddress {
 
 export interface AddressPlan {
   readonly hosts: readonly HostAddress[];
+  /** the addresses exist in the hosts' books alone */
+  readonly folded: boolean;
   /** ends the claim on the addresses */
   release(): void;
 }
@@ -57,27 +62,58 @@ async function portFree(address: string, port: number): Promise<boolean> {
 /**
  * @param preferred addresses that the lab had before; taken again where they are free
  * @param others blocks of other labs, which may not run just now; taken last
+ * @param mayFold false: addresses have to work as they are written
  */
 export async function planAddresses(
   hosts: readonly string[],
   preferred: readonly HostAddress[] = [],
   others: ReadonlySet<number> = new Set(),
+  mayFold = true,
 ): Promise<AddressPlan> {
   const before = preferred.length === hosts.length ? blockOf(preferred) : undefined;
   const blocks = Array.from({ length: BLOCKS }, (_, at) => at + 1);
   const rank = (block: number): number => (block === before ? 0 : others.has(block) ? 2 : 1);
-  for (const block of blocks.sort((a, b) => rank(a) - rank(b) || a - b)) {
+  blocks.sort((a, b) => rank(a) - rank(b) || a - b);
+  return (await planOwn(hosts, preferred, blocks)) ?? (mayFold ? await planFolded(hosts, blocks) : undefined) ?? planPorts(hosts, preferred);
+}
+
+function hostsIn(block: number, hosts: readonly string[]): HostAddress[] {
+  return hosts.map((host, at) => ({ host, address: `127.0.${block}.${at + 1}`, clientPort: CLIENT_PORT, peerPort: PEER_PORT, apiserverPort: APISERVER_PORT }));
+}
+
+async function planOwn(hosts: readonly string[], preferred: readonly HostAddress[], blocks: readonly number[]): Promise<AddressPlan | undefined> {
+  for (const block of blocks) {
     const claim = await listen(`127.0.${block}.1`, CLAIM_PORT);
     if (claim === undefined) continue;
-    const plan = hosts.map((host, at) => ({ host, address: `127.0.${block}.${at + 1}`, clientPort: CLIENT_PORT, peerPort: PEER_PORT }));
+    const plan = hostsIn(block, hosts);
     const free = await Promise.all(plan.flatMap((one) => [portFree(one.address, one.clientPort), portFree(one.address, one.peerPort)]));
     if (free.every(Boolean)) {
       const apiservers = await Promise.all(plan.map((one) => apiserverPort(one.address, preferred.find((other) => other.host === one.host)?.apiserverPort)));
-      return { hosts: plan.map((one, at) => ({ ...one, apiserverPort: apiservers[at]! })), release: () => claim.close() };
+      return { hosts: plan.map((one, at) => ({ ...one, apiserverPort: apiservers[at]! })), folded: false, release: () => claim.close() };
     }
     await close(claim);
   }
-  return planPorts(hosts, preferred);
+  return undefined;
+}
+
+async function planFolded(hosts: readonly string[], blocks: readonly number[]): Promise<AddressPlan | undefined> {
+  for (const block of blocks) {
+    // no host has the number 0
+    const claimed = fold({ host: `127.0.${block}.0`, port: CLIENT_PORT });
+    const claim = await listen(claimed.host, claimed.port);
+    if (claim === undefined) continue;
+    const plan = hostsIn(block, hosts);
+    const places = plan.flatMap(({ address }) => FOLDED_PORTS.map((port) => fold({ host: address, port })));
+    const free = await Promise.all(places.map(({ host, port }) => portFree(host, port)));
+    if (free.every(Boolean)) return { hosts: plan, folded: true, release: () => claim.close() };
+    await close(claim);
+  }
+  return undefined;
+}
+
+/** etcd's port for metrics on a kubeadm host. Where hosts share an address it follows from the client's, below those that the system gives out. */
+export function metricsPort({ clientPort }: HostAddress): number {
+  return clientPort === CLIENT_PORT ? METRICS_PORT : 11_000 + (clientPort % 13_000);
 }
 
 /** An API server of this machine may have 6443 on all addresses: that costs a lab the number, not its addresses. */
@@ -95,7 +131,8 @@ export function blockOf(hosts: readonly HostAddress[]): number | undefined {
   return block === undefined || block === "0" ? undefined : Number(block);
 }
 
-async function planPorts(hosts: readonly string[], preferred: readonly HostAddress[]): Promise<AddressPlan> {
+/** Ports of 127.0.0.1 for each host. @param preferred taken again where they are free */
+export async function planPorts(hosts: readonly string[], preferred: readonly HostAddress[]): Promise<AddressPlan> {
   const held: Server[] = [];
   const take = async (wanted: number | undefined): Promise<number> => {
     const server = (wanted === undefined ? undefined : await listen("127.0.0.1", wanted)) ?? (await listen("127.0.0.1", 0));
@@ -116,7 +153,7 @@ async function planPorts(hosts: readonly string[], preferred: readonly HostAddre
     });
   }
   await Promise.all(held.map(close));
-  return { hosts: plan, release: () => undefined };
+  return { hosts: plan, folded: false, release: () => undefined };
 }
 
 /** Names by which a host is known: m1, host1, etcd-m1. */
@@ -141,6 +178,7 @@ export function hostAddresses(self: string, plan: readonly HostAddress[], past: 
       hosts[name] = one.address;
       ports[`${name}:${OLD_CLIENT_PORT}`] = one.clientPort;
       if (one.clientPort !== CLIENT_PORT) ports[`${name}:${CLIENT_PORT}`] = one.clientPort;
+      if (one.clientPort !== CLIENT_PORT) ports[`${name}:${METRICS_PORT}`] = metricsPort(one);
       if (one.peerPort !== PEER_PORT) ports[`${name}:${PEER_PORT}`] = one.peerPort;
       if (one.apiserverPort !== APISERVER_PORT) ports[`${name}:${APISERVER_PORT}`] = one.apiserverPort;
     }

@@ -15,7 +15,7 @@ export interface AccessFiles {
 }
 
 export interface ClientAccess {
-  /** as a user outside the lab would type it */
+  /** as it is typed on any host of the lab */
   readonly url: string;
   /** absent: plaintext */
   readonly tls: AccessFiles | undefined;

@@ -1,6 +1,7 @@
 /** A channel to whatever member runs on a host, however its clients are let in just now: plaintext today, TLS after a restart. */
 import { statSync } from "node:fs";
 import { type CallOptions, type ChannelOptions, type ClientStream, connect, ConnectionError, type MemberChannel } from "../etcd/client/index.ts";
+import type { AddressBook } from "../ground/platform/address-book.ts";
 import type { MethodInfo } from "../ground/proto/wire.ts";
 import { TlsError } from "../ground/tls/tls-info.ts";
 import { type ClientAccess, dialerOf } from "./host-access.ts";
@@ -8,6 +9,7 @@ import type { HostTree } from "./files/host-tree.ts";
 
 export interface ReachedHost {
   readonly access: ClientAccess;
+  readonly addressBook: AddressBook;
   readonly files: HostTree;
   /** its member told that it is a learner: such a one answers next to nothing (etcd's v3rpc/interceptor.go) */
   readonly isLearner: boolean;
@@ -67,7 +69,7 @@ export class HostChannel implements MemberChannel {
     this.close();
     try {
       const tls = dialerOf(access, files, ["h2"]);
-      const channel = connect(access.url, { ...this.options, leavesOnGoaway: true, ...(tls === undefined ? {} : { tls }) });
+      const channel = connect(access.url, { ...this.options, addressBook: this.host.addressBook, leavesOnGoaway: true, ...(tls === undefined ? {} : { tls }) });
       channel.onIdle = () => this.onIdle?.();
       this.open = { name, channel };
       return channel;

@@ -148,6 +148,11 @@ export class LabHostMachine implements ShellHost {
   get clientUrl(): string {
     return this.way.url;
   }
+  /** For programs of this machine that are not the lab's. It is another one where addresses are folded, and works on the hosts too. */
+  get outsideUrl(): string {
+    const { host, port } = this.addressBook.resolve({ host: this.address, port: this.options.own.clientPort });
+    return `http${this.way.tls === undefined ? "" : "s"}://${host}:${port}`;
+  }
 
   get isLearner(): boolean {
     return this.raft?.role === "learner";
@@ -156,7 +161,7 @@ export class LabHostMachine implements ShellHost {
   /** Answers linearizable reads: it has a leader, and lets the lab in. */
   async isHealthy(timeoutMs: number): Promise<boolean> {
     try {
-      return await healthy(this.way.url, timeoutMs, dialerOf(this.way, this.files, []));
+      return await healthy(this.way.url, this.addressBook, timeoutMs, dialerOf(this.way, this.files, []));
     } catch (error) {
       // its certificates are gone or no such: nobody gets in
       if (error instanceof TlsError) return false;
@@ -203,7 +208,7 @@ export class LabHostMachine implements ShellHost {
       ...(this.bare && { spare: true }),
       id: this.id,
       clusterId: this.clusterId,
-      clientUrl: this.clientUrl,
+      clientUrl: this.outsideUrl,
       peerUrl: peerUrlOf(this.options.own, this.options.plan.member.tls),
       process: this.state,
       processSince: this.stateSince,

@@ -22,6 +22,8 @@ export interface HostsOptions {
   /** how many hosts form the cluster, those that come first; absent: all that vote */
   readonly founders?: number;
   readonly plan: readonly HostAddress[];
+  /** the addresses exist in the hosts' books alone */
+  readonly folded: boolean;
   /** addresses that the lab has had */
   readonly original: readonly HostAddress[];
   /** from the addresses that a lab had when it was last open; undefined: it is new */
@@ -65,7 +67,7 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
       plan: planOf(own),
       isNew: move === undefined,
       pki,
-      addresses: hostAddresses(own.host, plan, original),
+      addresses: { ...hostAddresses(own.host, plan, original), folded: options.folded },
       clock,
       etcdProgram,
       kubeApiserverProgram,

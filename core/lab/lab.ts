@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { Program } from "../programs/program.ts";
 import type { Clock, Timer } from "../ground/platform/clock.ts";
 import type { LabMemory, ShellHost, ShellWorld } from "../hosts/shell/world.ts";
-import { type AddressPlan, type HostAddress, namesOf, planAddresses } from "../hosts/addresses.ts";
+import { type AddressPlan, blockOf, type HostAddress, namesOf, planAddresses, planPorts } from "../hosts/addresses.ts";
 import { type CommandedLab, executeCommand } from "./commands.ts";
 import { type ChangesFrame, CommandError, type LabHost } from "./contract/host.ts";
 import type { CommandName } from "./contract/protocol.ts";
@@ -56,6 +56,8 @@ export interface LabOptions {
   readonly founders?: number;
   /** blocks of addresses (127.0.L.x) that other labs have, which may not run just now */
   readonly otherBlocks?: ReadonlySet<number>;
+  /** its URLs have to work as they are written: they are for programs that ask no address book */
+  readonly literalAddresses?: boolean;
   /** ports of this machine that are to lead to its hosts, while it is open */
   readonly published?: readonly PublishedPort[];
   /** told of every command line of every shell of the lab */
@@ -91,7 +93,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
       beginAnew(options.folder, { version: 1, name: options.name, founded: false, ...known, createdAt, original: [], addresses: [], shape });
     const count = shape.voters + shape.learners + shape.spare;
     const names = opened?.addresses.map((one) => one.host) ?? Array.from({ length: count }, (_, at) => `m${at + 1}`);
-    const plan = await planAddresses(names, opened?.copied === true ? [] : (opened?.addresses ?? []), options.otherBlocks);
+    const plan = await planFor(names, opened, options);
     const file: LabFile = {
       version: 1,
       name: known?.name ?? options.name,
@@ -123,6 +125,13 @@ export async function createLab(options: LabOptions): Promise<Lab> {
     unlock();
     throw error;
   }
+}
+
+function planFor(names: readonly string[], opened: LabFile | undefined, options: LabOptions): Promise<AddressPlan> {
+  const preferred = opened === undefined || opened.copied === true ? [] : opened.addresses;
+  // members that have told each other ports of 127.0.0.1 are found by those alone, on every system
+  if (opened !== undefined && blockOf(opened.original) === undefined && blockOf(opened.addresses) === undefined) return planPorts(names, preferred);
+  return planAddresses(names, preferred, options.otherBlocks, options.literalAddresses !== true && options.kubeApiserverProgram === undefined);
 }
 
 const moveOf = ({ addresses, moving = [] }: LabFile, now: readonly HostAddress[]): AddressMove => new AddressMove([...addresses, ...moving], now);
@@ -206,6 +215,7 @@ export class Lab implements LabHost, CommandedLab {
         ...options,
         shape,
         plan: plan.hosts,
+        folded: plan.folded,
         original: file.original,
         move: previous === undefined ? undefined : moveOf(previous, plan.hosts),
         world: () => this.world,

@@ -1,6 +1,7 @@
 /** The address book of a lab's host, for the lab itself and for programs that it starts there: those find it in their environment. */
 import type { Address, HostAddressBook } from "../ground/platform/address-book.ts";
 import { plainAddressBook } from "../ground/platform/address-book.ts";
+import { fold } from "../ground/platform/folded-addresses.ts";
 import { isEverywhere } from "../ground/platform/listening.ts";
 import { HOST_ADDRESSES, type HostAddresses } from "../ground/probe/channel.ts";
 
@@ -11,19 +12,20 @@ const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
 export function hostAddressBook(host: HostAddresses): HostAddressBook {
   const own = host.hosts[host.self];
   const others = new Set(Object.values(host.hosts).filter((address) => address !== own));
-  const resolve = (address: Address): Address => {
+  const inLab = (address: Address): Address => {
     // who dials all addresses means this machine, as the system takes it
     const name = ownNames.has(address.host) || isEverywhere(address.host) ? host.self : address.host;
     const port = host.ports[`${name}:${address.port}`] ?? host.ports[`${address.host}:${address.port}`] ?? address.port;
     return { host: host.hosts[name] ?? address.host, port };
   };
+  const onMachine = (at: Address): Address => (host.folded === true && (at.host === own || others.has(at.host)) ? fold(at) : at);
   return {
-    resolve,
+    resolve: (address) => (address.port === 0 ? inLab(address) : onMachine(inLab(address))),
     names: new Set(Object.keys(host.hosts).map((name) => name.toLowerCase())),
     listenAt(address) {
-      const at = resolve(address);
+      const at = inLab(address);
       // what is left of 127.0.0.0/8 is a host's own, as anywhere; everything else is somebody else's, or the machine's that the lab is a guest on
-      if (at.host === own || (/^127(\.\d{1,3}){3}$/.test(at.host) && !others.has(at.host))) return at;
+      if (at.host === own || (/^127(\.\d{1,3}){3}$/.test(at.host) && !others.has(at.host))) return onMachine(at);
       throw Object.assign(new Error(`listen EADDRNOTAVAIL: address not available ${address.host}:${address.port}`), { code: "EADDRNOTAVAIL" });
     },
   };

@@ -1,12 +1,17 @@
 /** The way out to the lab that started this program as a process of its own. */
+import type { SignalWord } from "../ground/probe/channel.ts";
 
 export interface ParentChannel<Word> {
   send(word: Word): void;
   /** true while earlier words still wait to be taken */
   busy(): boolean;
+  /** Takes what the lab says, and has said so far. A word that stands for a signal becomes that signal. */
+  listen(onWord?: (word: unknown) => void): void;
 }
 
 const BUSY_WORDS = 8;
+
+const isSignal = (word: unknown): word is SignalWord => (word as Partial<SignalWord> | null)?.type === "signal";
 
 /** undefined: nobody started it as a lab does. @param onGone called when the parent is no more: what a lab started does not outlive it */
 export function parentChannel<Word>(onGone: () => void): ParentChannel<Word> | undefined {
@@ -22,5 +27,6 @@ export function parentChannel<Word>(onGone: () => void): ParentChannel<Word> | u
       });
     },
     busy: () => waiting > BUSY_WORDS,
+    listen: (onWord) => void process.on("message", (word) => (isSignal(word) ? process.emit(word.signal, word.signal) : onWord?.(word))),
   };
 }

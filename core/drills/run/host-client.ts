@@ -10,6 +10,7 @@ export function clientOf(host: ReachedHost): Client {
     get access() {
       return host.access;
     },
+    addressBook: host.addressBook,
     files: host.files,
     // a drill asks learners, too: it knows what they answer
     isLearner: false,

@@ -8,7 +8,7 @@ import { giveName, openBackend } from "../backend/open-backend.ts";
 import type { Backend, BackendOptions } from "../backend/backend.ts";
 import { decodeV2Snapshot } from "../membership/v2-snapshot.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
-import { type Disk, DiskError } from "../../ground/platform/disk.ts";
+import { asidePath, type Disk, DiskError } from "../../ground/platform/disk.ts";
 import { untilUnlocked } from "../../ground/platform/until-unlocked.ts";
 import type { Snapshot } from "../../ground/proto/gen/raftpb.ts";
 import { Snapshotter } from "../snap/snapshotter.ts";
@@ -143,13 +143,23 @@ async function openOwn(
   const tell = (waitedMs: number): void => log.info("db file is flocked by another process, or taking too long", { path, took: printMs(waitedMs) });
   const opened = await untilUnlocked(
     async () => {
-      const hadDatabase = await disk.exists(path);
+      const hadDatabase = (await disk.exists(path)) || (await putBack(disk, path));
       return { hadDatabase, backend: await openBackend(disk, clock, path, options.backend) };
     },
     { clock, signal: options.stop, late: { afterMs: WAITING_TOLD_MS, tell } },
   );
   log.info("opened backend db", { path, took: printMs(clock.monotonic() - begun) });
   return opened;
+}
+
+/** A database that had been moved aside for its successor when the member died. @returns whether there was one */
+async function putBack(disk: Disk, path: string): Promise<boolean> {
+  const aside = asidePath(path);
+  if (!(await disk.exists(aside))) return false;
+  const lock = await disk.lock(aside);
+  await giveName(disk, lock, aside, path);
+  await lock.release();
+  return true;
 }
 
 /** User keys of the v2 store: 3.6 has no API for them any more. @throws MemberFilesError */

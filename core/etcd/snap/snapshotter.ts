@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import type { Clock } from "../../ground/platform/clock.ts";
-import type { Disk } from "../../ground/platform/disk.ts";
+import { asidePath, type Disk } from "../../ground/platform/disk.ts";
 import type { DiskMeters } from "../../ground/platform/meters.ts";
 import type { Snapshot } from "../../ground/proto/gen/raftpb.ts";
 import { SnapError } from "./snap-error.ts";
@@ -144,7 +144,7 @@ export class Snapshotter {
 
   /** Deletes what a crash left of receiving and of defragmentation; for the start of a member. @returns paths */
   async removeLeftovers(): Promise<string[]> {
-    return this.removeAll((name) => name.startsWith("tmp") || name.startsWith("db.tmp"));
+    return this.removeAll((name) => name.startsWith("tmp") || name.startsWith("db.tmp") || name === asidePath("db"));
   }
 
   /**

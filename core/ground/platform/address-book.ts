@@ -10,7 +10,7 @@ export interface Address {
 }
 
 export interface AddressBook {
-  /** Where to dial for what is written as `address`. */
+  /** Where to dial for what is written as `address`. Port 0 asks for the address of a name, as its host knows it. */
   resolve(address: Address): Address;
 }
 

@@ -49,6 +49,9 @@ export interface HeldLock {
   release(): Promise<void>;
 }
 
+/** Where a file lies for a moment while another takes its name, on a system that cannot replace an open file in one step. */
+export const asidePath = (path: string): string => `${path}.replaced`;
+
 export interface Disk {
   /** @param mode read: must exist; write: read-write, must exist; create: read-write, made empty where absent (0600) */
   open(path: string, mode: "read" | "write" | "create"): Promise<DiskFile>;
@@ -57,6 +60,7 @@ export interface Disk {
   list(path: string): Promise<string[]>;
   /** Makes a directory with its parents, mode 0700. */
   makeDirectory(path: string): Promise<void>;
+  /** On Windows, a process that dies while it replaces an open file may leave that at `asidePath(to)`. */
   rename(from: string, to: string): Promise<void>;
   /** Removes a file, or a directory with all in it; absent is no error. */
   remove(path: string): Promise<void>;

@@ -20,6 +20,12 @@ export type LabWord =
   /** watchers and leases are to be told, once a second */
   | { readonly type: "watching"; readonly on: boolean };
 
+/** From the lab to any of its programs, where the system has no signal that a process can catch. */
+export interface SignalWord {
+  readonly type: "signal";
+  readonly signal: "SIGINT" | "SIGTERM";
+}
+
 /** From the member to the lab. */
 export type MemberWord = ProbeBatch | { readonly type: "hello"; readonly pid: number; readonly id: string; readonly clusterId: string };
 
@@ -41,4 +47,6 @@ export interface HostAddresses {
   readonly hosts: Readonly<Record<string, string>>;
   /** where all hosts share 127.0.0.1: "host:port" as written -> real port. Empty where each has its own address */
   readonly ports: Readonly<Record<string, number>>;
+  /** the system does not have these addresses: they stand for ports of 127.0.0.1 (folded-addresses.ts) */
+  readonly folded?: boolean;
 }

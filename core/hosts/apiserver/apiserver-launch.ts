@@ -34,7 +34,9 @@ const CERT_DIR = "/var/run/kubernetes";
 /** One that the host has not is left to our own program, which is refused it as on any host; another one does not know whose guest it is. */
 function bound(host: string, book: HostAddressBook, isOurs: boolean): string {
   try {
-    return book.listenAt({ host, port: 0 }).host;
+    const at = book.listenAt({ host, port: 0 });
+    // ours asks the book again, and tells the address that its host knows
+    return (isOurs ? book.resolve({ host, port: 0 }) : at).host;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "EADDRNOTAVAIL") throw error;
     return isOurs ? host : book.listenAt({ host: "", port: 0 }).host;

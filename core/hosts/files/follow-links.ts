@@ -2,8 +2,8 @@
  * A path of a tree whose folders lie somewhere else, resolved name by name. Links are followed in the tree's own names, so that
  * nothing which a user or a program writes there can lead out of it.
  */
-import { lstatSync, readlinkSync } from "node:fs";
 import { posix } from "node:path";
+import { lstatSync, readlinkSync } from "../../ground/platform/node/links.ts";
 
 const LINKS_MAX = 40;
 

@@ -1,8 +1,10 @@
 /** A host's files: a real folder under the lab's, out of which no path of the host leads. */
 import { realpathSync } from "node:fs";
 import { sep } from "node:path";
+import { shownName, storedName } from "../../ground/platform/node/file-names.ts";
 import type { HostFiles } from "../shell/world.ts";
 import { followLinks } from "./follow-links.ts";
+import { withPlaceShown } from "./shown-place.ts";
 
 /** Files as whoever stands there names them: those of a host, or those that a container sees. */
 export interface FileTree extends HostFiles {
@@ -15,7 +17,8 @@ export class HostTree implements FileTree {
 
   /** @param root an existing folder */
   constructor(root: string) {
-    this.root = realpathSync(root);
+    // the system's own answer has no short names of Windows, such as RUNNER~1
+    this.root = realpathSync.native(root);
   }
 
   real(name: string, cwd = "/"): string {
@@ -23,16 +26,16 @@ export class HostTree implements FileTree {
   }
 
   placeOf(parts: readonly string[]): string {
-    return [this.root, ...parts].join(sep);
+    return [this.root, ...parts.map(storedName)].join(sep);
   }
 
   shown(real: string): string {
     if (real === this.root) return "/";
-    return real.startsWith(this.root + sep) ? real.slice(this.root.length).replaceAll(sep, "/") : real;
+    return real.startsWith(this.root + sep) ? shownName(real.slice(this.root.length).replaceAll(sep, "/")) : real;
   }
 
   /** Replaces real paths in a text, such as a log line, by what the host's users know. */
   shownText(text: string): string {
-    return text.includes(this.root) ? text.replaceAll(`${this.root}/`, "/").replaceAll(this.root, "/") : text;
+    return withPlaceShown(text, this.root, "");
   }
 }

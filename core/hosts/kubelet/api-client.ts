@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { Agent, type RequestOptions } from "node:https";
 import { request } from "node:https";
+import { checkServerIdentity } from "node:tls";
 import { parse } from "yaml";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import type { FileTree } from "../files/host-tree.ts";
@@ -147,7 +148,18 @@ export class ApiClient {
     const url = new URL(this.access.server);
     const at = this.book.resolve({ host: url.hostname, port: Number(url.port === "" ? "443" : url.port) });
     const { ca, cert, key } = this.access;
-    return { method, path, host: at.host, port: at.port, servername: /^[\d.]+$/.test(url.hostname) ? "" : url.hostname, ca, cert, key, agent: this.agent };
+    return {
+      method,
+      path,
+      host: at.host,
+      port: at.port,
+      servername: /^[\d.]+$/.test(url.hostname) ? "" : url.hostname,
+      checkServerIdentity: (_, certificate) => checkServerIdentity(url.hostname, certificate),
+      ca,
+      cert,
+      key,
+      agent: this.agent,
+    };
   }
 
   private unreachable(method: string, path: string, error: NodeJS.ErrnoException): ApiError {

@@ -3,8 +3,9 @@
  * lab that sees its own files (mounted-tree.ts); a sandbox is what holds the containers of a pod together, and no process.
  */
 import { randomBytes } from "node:crypto";
-import { lstatSync, mkdirSync, readdirSync, rmSync, symlinkSync } from "node:fs";
+import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { lstatSync, symlinkSync } from "../../ground/platform/node/links.ts";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import { ContainerError } from "../shell/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";

@@ -1,5 +1,5 @@
 /** The static pods of a control-plane host as kubeadm writes them (cmd/kubeadm/app/phases/{etcd/local,controlplane/manifests}.go), byte for byte but for addresses and versions. */
-import type { HostAddress } from "../addresses.ts";
+import { type HostAddress, metricsPort } from "../addresses.ts";
 import { apiserverFlags } from "../apiserver/apiserver-flags.ts";
 import { KUBEADM_ETCD_PKI as PKI } from "../member/lab-pki.ts";
 import { APISERVER_IMAGE, ETCD_IMAGE } from "./images.ts";
@@ -7,13 +7,6 @@ import { APISERVER_IMAGE, ETCD_IMAGE } from "./images.ts";
 export const MANIFESTS = "/etc/kubernetes/manifests";
 export const ETCD_MANIFEST = `${MANIFESTS}/etcd.yaml`;
 export const APISERVER_MANIFEST = `${MANIFESTS}/kube-apiserver.yaml`;
-
-const METRICS_PORT = 2381;
-
-/** 2381, unless the hosts share an address: then a port that follows from the client's, which is the host's alone. */
-function metricsPort(own: HostAddress): number {
-  return own.clientPort === 2379 ? METRICS_PORT : 40_000 + (own.clientPort % 20_000);
-}
 
 export interface EtcdPlan {
   readonly own: HostAddress;

@@ -1,7 +1,9 @@
 /** Files as a container sees them: a layer of its own, which ends with it, and folders of its host where its volumes are mounted. */
 import { posix, sep } from "node:path";
+import { storedName } from "../../ground/platform/node/file-names.ts";
 import { followLinks } from "../files/follow-links.ts";
 import type { FileTree } from "../files/host-tree.ts";
+import { withPlaceShown } from "../files/shown-place.ts";
 
 export interface Mount {
   /** where the container has it */
@@ -41,19 +43,16 @@ export class MountedTree implements FileTree {
   shownText(text: string): string {
     let shown = text;
     const places = [...this.mounts.map(({ path, real }) => ({ path, real })), { path: "", real: this.root }].sort((a, b) => b.real.length - a.real.length);
-    for (const { path, real } of places) {
-      if (!shown.includes(real)) continue;
-      shown = shown.replaceAll(`${real}/`, `${path}/`).replaceAll(real, path === "" ? "/" : path);
-    }
+    for (const { path, real } of places) shown = withPlaceShown(shown, real, path);
     return shown;
   }
 
   private placeOf(parts: readonly string[]): string {
     const path = `/${parts.join("/")}`;
     const mount = this.mounts.find((one) => path === one.path || path.startsWith(one.path === "/" ? "/" : `${one.path}/`));
-    if (mount === undefined) return [this.root, ...parts].join(sep);
+    if (mount === undefined) return [this.root, ...parts.map(storedName)].join(sep);
     const below = parts.slice(mount.path.split("/").filter(Boolean).length);
-    return [mount.real, ...below].join(sep);
+    return [mount.real, ...below.map(storedName)].join(sep);
   }
 }
 

@@ -1,16 +1,24 @@
 /** Asks a member's /health over HTTP: true when it has a leader and answers linearizable reads. Any etcd can be asked. */
 import { Agent, get } from "node:http";
+import type { AddressBook } from "../../ground/platform/address-book.ts";
 import { type SecureTarget, TlsAgent } from "../../ground/tls/tls-agent.ts";
 import type { TlsDialer } from "../../ground/tls/tls-dial.ts";
 
 /** @param tls for an https URL */
-export function healthy(clientUrl: string, timeoutMs: number, tls?: TlsDialer): Promise<boolean> {
+export function healthy(clientUrl: string, book: AddressBook, timeoutMs: number, tls?: TlsDialer): Promise<boolean> {
   if (!URL.canParse(clientUrl)) return Promise.resolve(false);
   const url = new URL(clientUrl);
   const agent = tls === undefined ? new Agent() : new TlsAgent(tls, {});
   const target: SecureTarget = { verifiedHost: url.hostname };
   return new Promise((resolve) => {
-    const options = { host: url.hostname, port: url.port, path: "/health", timeout: timeoutMs, agent, headers: { connection: "close" }, ...target };
+    const options = {
+      ...book.resolve({ host: url.hostname, port: Number(url.port) }),
+      path: "/health",
+      timeout: timeoutMs,
+      agent,
+      headers: { connection: "close" },
+      ...target,
+    };
     const request = get(options, (response) => {
       let text = "";
       response.setEncoding("utf8");

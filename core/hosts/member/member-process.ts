@@ -2,7 +2,7 @@
 import { type ChildProcess, type Serializable, spawn } from "node:child_process";
 import { closeSync, openSync, readSync } from "node:fs";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { LabWord, MemberWord } from "../../ground/probe/channel.ts";
+import type { LabWord, MemberWord, SignalWord } from "../../ground/probe/channel.ts";
 
 export interface MemberSpawn {
   /** the etcd program: a bundle for node, or any executable */
@@ -56,6 +56,7 @@ export const spawnNodeMember: SpawnMember = <Order, Word>(options: MemberSpawn):
     stdio: ["ignore", "pipe", "pipe", "ipc"],
     // in a session of its own, as a service is: a shell that ends would take its job along, and the kernel ends a group that loses its shell while one of it stands still
     detached: process.platform !== "win32",
+    windowsHide: true,
   });
   return new ChildMember(child);
 };
@@ -96,12 +97,20 @@ function nodeFlagsOf(program: string): readonly string[] | undefined {
   return flags?.split(" ").filter((flag) => flag !== "") ?? [];
 }
 
+/** Signals that do nothing to a process that runs. */
+const UNHEEDED: ReadonlySet<string> = new Set(["SIGCONT", "SIGCHLD", "SIGPIPE", "SIGURG", "SIGUSR1", "SIGWINCH"]);
+
 class ChildMember<Order, Word> implements MemberProcess<Order, Word> {
   private ended = false;
+  /** it has said something on its channel, so it listens there */
+  private hears = false;
+  /** the signal that it was told as a word */
+  private asked: SignalWord["signal"] | undefined;
 
   constructor(private readonly child: ChildProcess) {
     // a member that has just died is no news here: onExit tells
     child.on("error", () => undefined);
+    child.once("message", () => (this.hears = true));
   }
 
   get pid(): number | undefined {
@@ -129,13 +138,25 @@ class ChildMember<Order, Word> implements MemberProcess<Order, Word> {
       told = true;
       listener(code, signal, failure);
     };
-    this.child.on("close", (code, signal) => tell(code, signal));
+    // on Windows a process that ends itself by a signal seems to have exited with 1
+    this.child.on("close", (code, signal) => (code === 1 && this.asked !== undefined ? tell(null, this.asked) : tell(code, signal)));
     this.child.on("error", (error) => {
       if (this.child.pid === undefined) tell(null, null, error.message);
     });
   }
 
   kill(signal: NodeJS.Signals): boolean {
-    return !this.ended && this.child.kill(signal);
+    return !this.ended && (process.platform === "win32" ? this.killOnWindows(signal) : this.child.kill(signal));
+  }
+
+  /** There node refuses most signals, and the others end a process on the spot: a leader could not hand over first. */
+  private killOnWindows(signal: NodeJS.Signals): boolean {
+    if (signal === "SIGSTOP" || signal === "SIGTSTP") return false;
+    if (UNHEEDED.has(signal)) return true;
+    if (signal !== "SIGTERM" && signal !== "SIGINT") return this.child.kill("SIGKILL");
+    if (!this.hears || !this.child.connected) return this.child.kill(signal);
+    this.asked ??= signal;
+    this.child.send({ type: "signal", signal } satisfies SignalWord, () => undefined);
+    return true;
   }
 }

@@ -4,10 +4,21 @@
  */
 import { type FsStat, type IFileSystem, InMemoryFs, MountableFs, ReadWriteFs } from "just-bash";
 import { randomBytes } from "node:crypto";
-import { readlink } from "node:fs/promises";
-import { join, posix } from "node:path";
+import { join, posix, sep } from "node:path";
+import { shownName, storedName } from "../../ground/platform/node/file-names.ts";
 import type { HostFiles } from "./world.ts";
-import { accessSync, appendFileSync, constants, lstatSync, readdirSync, rmSync, type Stats, statSync } from "../../ground/platform/rights/fs.ts";
+import {
+  accessSync,
+  appendFileSync,
+  constants,
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readlinkSync,
+  rmSync,
+  type Stats,
+  statSync,
+} from "../../ground/platform/rights/fs.ts";
 
 /** A snapshot of a big lab passes through `md5sum` and `cp`; more does not fit into one string. */
 const FILE_BYTES_MAX = 400 * 1024 * 1024;
@@ -30,8 +41,15 @@ class RealFolder extends ReadWriteFs {
   }
   /** As the link was made: the library would tell the way from its folder. */
   override async readlink(path: string): Promise<string> {
-    const target = await readlink(join(this.folder, path));
+    const target = readlinkSync(this.own(path));
     return target.startsWith("/") ? this.files.shown(target) : target;
+  }
+  override async exists(path: string): Promise<boolean> {
+    try {
+      return existsSync(this.real(path));
+    } catch {
+      return false; // links that go in circles
+    }
   }
   override async stat(path: string): Promise<FsStat> {
     return described(statSync(this.real(path)));
@@ -40,28 +58,33 @@ class RealFolder extends ReadWriteFs {
     return described(lstatSync(this.own(path)));
   }
   override async readdir(path: string): Promise<string[]> {
-    return readdirSync(this.real(path)).sort();
+    return readdirSync(this.real(path)).map(shownName).sort();
   }
   override async readFileBuffer(path: string): Promise<Uint8Array> {
     accessSync(this.real(path), constants.R_OK);
-    return super.readFileBuffer(path);
+    return super.readFileBuffer(this.stored(path));
   }
   override async rm(path: string, options?: Parameters<ReadWriteFs["rm"]>[1]): Promise<void> {
     rmSync(this.own(path), options);
   }
   override async writeFile(...args: Parameters<ReadWriteFs["writeFile"]>): Promise<void> {
     appendFileSync(this.real(args[0]), "");
-    return super.writeFile(...args);
+    return super.writeFile(this.stored(args[0]), args[1], args[2]);
   }
   override async appendFile(...args: Parameters<ReadWriteFs["appendFile"]>): Promise<void> {
     appendFileSync(this.real(args[0]), "");
-    return super.appendFile(...args);
+    return super.appendFile(this.stored(args[0]), args[1], args[2]);
   }
   private real(path: string): string {
     return this.files.real(this.mountPoint + path);
   }
   private own(path: string): string {
-    return join(this.real(posix.dirname(path)), posix.basename(path));
+    return join(this.real(posix.dirname(path)), storedName(posix.basename(path)));
+  }
+  /** For the library, which does not know how links and names are stored on Windows. */
+  private stored(path: string): string {
+    const real = this.real(path);
+    return real.startsWith(this.folder + sep) ? real.slice(this.folder.length).replaceAll(sep, "/") : path;
   }
 }
 

@@ -2,6 +2,7 @@
  * A unit's command that is no program of the lab's own: a script, or a line of shell. It runs in the lab's shell on its host,
  * without what a login shell would bring along, as systemd and cron run it.
  */
+import { mayRun } from "../files/may-run.ts";
 import { quote } from "../shell/language/quote.ts";
 import { ShellSession } from "../shell/shell-session.ts";
 import { noInput, type ShellTerminal } from "../shell/terminal.ts";
@@ -109,7 +110,7 @@ export class ScriptService implements RunningService {
     for (const place of places) {
       if (!(await fs.exists(place))) continue;
       const { mode, isDirectory } = await fs.stat(place);
-      return isDirectory || (mode & 0o111) === 0 ? "Permission denied" : undefined;
+      return isDirectory || !mayRun(mode) ? "Permission denied" : undefined;
     }
     return "No such file or directory";
   }

@@ -2,7 +2,8 @@
  * Where a host's units lie: the administrator's folder before the distribution's, drop-ins beside them, links of targets
  * that say what is enabled, and links to /dev/null that mask (systemd.unit(5)).
  */
-import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
 import type { HostTree } from "../files/host-tree.ts";
 
 const OWN = "/etc/systemd/system";

@@ -61,22 +61,19 @@ export class KubeletDoor {
   async pass(place: KubeletPlace, response: ServerResponse): Promise<void> {
     const url = `https://${at(place)}${place.path}`;
     const { request } = await import("node:https");
+    const { host: hostname, port } = this.book.resolve(place);
     await new Promise<void>((resolve, reject) => {
-      const asked = request(
-        url,
-        { ...this.tls(place), ...this.book.resolve({ host: place.host, port: place.port }), timeout: DIAL_MS },
-        (answer: IncomingMessage) => {
-          const code = answer.statusCode ?? 502;
-          if (code < 200 || code > 206) {
-            refusalOf(code, answer).then(reject, reject);
-            return;
-          }
-          response.writeHead(code, { "Content-Type": answer.headers["content-type"] ?? "text/plain" });
-          answer.pipe(response);
-          answer.once("error", () => response.destroy());
-          answer.once("end", resolve);
-        },
-      );
+      const asked = request(url, { ...this.tls(place), hostname, port, timeout: DIAL_MS }, (answer: IncomingMessage) => {
+        const code = answer.statusCode ?? 502;
+        if (code < 200 || code > 206) {
+          refusalOf(code, answer).then(reject, reject);
+          return;
+        }
+        response.writeHead(code, { "Content-Type": answer.headers["content-type"] ?? "text/plain" });
+        answer.pipe(response);
+        answer.once("error", () => response.destroy());
+        answer.once("end", resolve);
+      });
       response.once("close", () => asked.destroy());
       asked.once("timeout", () => asked.destroy(new Error("i/o timeout")));
       asked.once("error", (error) => (response.headersSent ? resolve() : reject(internal(`Get "${url}": ${dialError(place, error)}`, { cause: error }))));

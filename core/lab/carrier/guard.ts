@@ -9,7 +9,7 @@ const LOOPBACK_NAMES = ["127.0.0.1", "localhost"] as const;
 
 /** The sub-protocol a window asks for; the token follows as a second one, `token.` in front, so that it is in no URL. */
 export const SUBPROTOCOL = "quorum-lab";
-const TOKEN_PREFIX = "token.";
+export const TOKEN_PREFIX = "token.";
 
 /** 192 random bits, in letters that need no escape in a fragment or a sub-protocol. */
 export function newToken(): string {

@@ -3,21 +3,9 @@
  * written down beside the lab before it is touched, so that it can be put back, also after the lab was closed and opened again. It is put
  * back only over what was put there: bytes that a member has written since stay.
  */
-import {
-  closeSync,
-  existsSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  readdirSync,
-  realpathSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeSync,
-} from "node:fs";
+import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readFileSync, readdirSync, realpathSync, rmSync, statSync, writeSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
+import { renameSync } from "../../ground/platform/node/rename.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import type { FileFaultKind } from "../contract/host-faults/index.ts";
@@ -54,7 +42,7 @@ export class FileFaults {
     folder: string,
     private readonly now: () => number,
   ) {
-    this.folder = realpathSync(folder);
+    this.folder = realpathSync.native(folder);
     this.path = join(this.folder, "file-faults.json");
     if (!existsSync(this.path)) return;
     for (const kept of JSON.parse(readFileSync(this.path, "utf8")) as Kept[]) this.kept.set(kept.fault.id, kept);
@@ -144,7 +132,7 @@ export class FileFaults {
 
   /** The place below the lab's folder where what stood at `real` lies meanwhile. */
   private awayOf(fault: ActiveFault, real: string): string {
-    return join(this.folder, "run", "deleted", fault.id.replaceAll(":", "-"), this.below(real).replaceAll(sep, "_"));
+    return join(this.folder, "run", "deleted", fault.id.replaceAll(":", "-"), this.below(real).replaceAll("/", "_"));
   }
 
   private save(): void {
@@ -152,7 +140,7 @@ export class FileFaults {
   }
 
   private below(real: string): string {
-    return relative(this.folder, real);
+    return relative(this.folder, real).replaceAll(sep, "/");
   }
 }
 

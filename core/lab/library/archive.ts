@@ -6,10 +6,12 @@
  */
 import { createHash } from "node:crypto";
 import { closeSync, createReadStream, createWriteStream, existsSync, openSync, readdirSync, rmSync } from "node:fs";
-import { mkdir, open, rename, rm, stat, symlink } from "node:fs/promises";
+import { mkdir, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
+import { symlinkSync } from "../../ground/platform/node/links.ts";
+import { storedPath } from "../../ground/platform/node/file-names.ts";
 import { lockFileNow } from "../../ground/platform/node/file-lock.ts";
 import { laterFormat } from "../contract/later-format.ts";
 import type { LabFile } from "./lab-file.ts";
@@ -57,7 +59,7 @@ export async function saveArchive(
   about: { readonly file: LabFile; readonly savedAt: number; readonly program: string },
 ): Promise<number> {
   const entries: ListedEntry[] = [];
-  for await (const entry of walkLab(folder)) entries.push({ ...entry, sha256: entry.kind === "file" ? await hashOf(join(folder, entry.path)) : "" });
+  for await (const entry of walkLab(folder)) entries.push({ ...entry, sha256: entry.kind === "file" ? await hashOf(storedPath(folder, entry.path)) : "" });
   const manifest: Manifest = { format: FORMAT, version: VERSION, name: about.file.name, savedAt: about.savedAt, program: about.program, entries };
   const part = `${path}${PART}`;
   await mkdir(dirname(path), { recursive: true });
@@ -67,7 +69,7 @@ export async function saveArchive(
   const archive = writeTar(async (add) => {
     await add({ path: MANIFEST, kind: "file", mode: 0o644, size: text.length, target: "", at }, text);
     for (const entry of entries) {
-      const data = entry.kind === "file" ? createReadStream(join(folder, entry.path), { highWaterMark: CHUNK }) : undefined;
+      const data = entry.kind === "file" ? createReadStream(storedPath(folder, entry.path), { highWaterMark: CHUNK }) : undefined;
       await add({ ...entry, path: `${TOP}${entry.path}`, at }, data);
     }
   });
@@ -213,13 +215,13 @@ async function unpack(entries: Entries, manifest: Manifest, folder: string): Pro
       head.size === (listed.kind === "file" ? listed.size : 0) &&
       (listed.kind !== "link" || head.target === listed.target);
     if (!same) throw new ArchiveError(`${listed.path}: the archive is not as its manifest says`);
-    const to = join(folder, ...listed.path.split("/"));
+    const to = storedPath(folder, listed.path);
     if (listed.kind === "folder") await mkdir(to, { mode: (listed.mode & 0o777) | 0o700 });
     else if (listed.kind === "link") links.push(listed);
     else await unpackFile(data, listed, to);
   }
   if ((await next(entries)) !== undefined) throw new ArchiveError("there is more in the archive than its manifest says");
-  for (const link of links) await symlink(link.target, join(folder, ...link.path.split("/")));
+  for (const link of links) symlinkSync(link.target, storedPath(folder, link.path));
 }
 
 async function unpackFile(data: AsyncIterable<Buffer>, listed: ListedEntry, to: string): Promise<void> {

@@ -1,7 +1,9 @@
 /** A lab's folder as a list of what is in it, its size on the disk, and a copy of it. Links are never followed. */
 import { constants } from "node:fs";
-import { copyFile, lstat, mkdir, readdir, readlink, symlink } from "node:fs/promises";
+import { copyFile, lstat, mkdir, readdir } from "node:fs/promises";
 import { join, posix, relative, sep } from "node:path";
+import { lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
+import { shownName, storedPath } from "../../ground/platform/node/file-names.ts";
 import { PASSING_NAMES } from "./lab-file.ts";
 
 export interface TreeEntry {
@@ -22,18 +24,19 @@ export async function* walkLab(folder: string): AsyncGenerator<TreeEntry> {
 }
 
 async function* walk(folder: string, at: string): AsyncGenerator<TreeEntry> {
-  const entries = await readdir(join(folder, at), { withFileTypes: true });
-  for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-    if (at === "" && (PASSING_NAMES.has(entry.name) || entry.name.startsWith("lab.lock."))) continue;
-    const path = at === "" ? entry.name : `${at}/${entry.name}`;
-    const { mode, size } = await lstat(join(folder, path));
-    const common = { path, mode: mode & 0o777 };
+  for (const name of (await readdir(storedPath(folder, at))).map(shownName).sort()) {
+    if (at === "" && (PASSING_NAMES.has(name) || name.startsWith("lab.lock."))) continue;
+    const path = at === "" ? name : `${at}/${name}`;
+    const entry = lstatSync(storedPath(folder, path));
+    const { mode, size } = entry;
+    // Windows keeps no modes: elsewhere its scripts are still to run, and its keys to be their owner's alone
+    const common = { path, mode: process.platform === "win32" ? 0o700 : mode & 0o777 };
     if (entry.isDirectory()) {
       yield { ...common, kind: "folder", size: 0, target: "" };
       yield* walk(folder, path);
     } else if (entry.isFile()) yield { ...common, kind: "file", size, target: "" };
     else if (entry.isSymbolicLink()) {
-      const target = innerTarget(folder, path, await readlink(join(folder, path)));
+      const target = innerTarget(folder, path, readlinkSync(storedPath(folder, path)));
       if (target !== undefined) yield { ...common, kind: "link", size: 0, target };
     }
   }
@@ -91,10 +94,10 @@ function isGone(error: unknown): boolean {
 /** @param target an empty folder. Where the file system can, files share their blocks until one of them is written. */
 export async function copyLab(source: string, target: string): Promise<void> {
   for await (const entry of walkLab(source)) {
-    const to = join(target, entry.path);
+    const to = storedPath(target, entry.path);
     if (entry.kind === "folder") await mkdir(to, { mode: entry.mode | 0o700 });
-    else if (entry.kind === "file") await copyFile(join(source, entry.path), to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
-    else await symlink(entry.target, to);
+    else if (entry.kind === "file") await copyFile(storedPath(source, entry.path), to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
+    else symlinkSync(entry.target, to);
   }
 }
 

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { isLocked, lockFileNow } from "../../ground/platform/node/file-lock.ts";
+import { isHeld, isLocked, lockFileNow, locksHold } from "../../ground/platform/node/file-lock.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import { APISERVER_PORT, type HostAddress } from "../../hosts/addresses.ts";
 import { laterFormat } from "../contract/later-format.ts";
@@ -139,20 +139,25 @@ export function wasLocked(folder: string): boolean {
 
 /** Whether anybody has the lab open, in another container too. */
 export function isOpen(folder: string): boolean {
-  return holderOf(folder) !== undefined || isLocked(join(folder, LOCK));
+  return holderOf(join(folder, LOCK)) !== undefined || isLocked(join(folder, LOCK));
 }
 
-/** The process that has the lab open; undefined: none that can be seen from here. */
-function holderOf(folder: string): number | undefined {
+/** The process that has the lock at `path`; undefined: none that can be seen from here. */
+function holderOf(path: string): number | undefined {
   let text: string;
   try {
-    text = readFileSync(join(folder, LOCK), "utf8");
+    text = readFileSync(path, "utf8");
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return undefined;
     throw error;
   }
-  const holder = Number(text.split(" ")[0]);
-  return holder > 0 && alive(holder, text) ? holder : undefined;
+  const [number, start = ""] = text.split(" ");
+  const holder = Number(number);
+  if (!(holder > 0 && alive(holder))) return undefined;
+  // the number may be another process's by now; where no start is known, as on macOS and Windows, the lock on the file tells
+  const started = startOf(holder);
+  const isSame = start !== "" && started !== "" ? start === started : isHeld(path) || !locksHold();
+  return isSame ? holder : undefined;
 }
 
 /**
@@ -193,7 +198,7 @@ export function lockLab(folder: string): (now?: string) => void {
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== "EEXIST" || tries > 4) throw error;
       }
-      const holder = holderOf(folder);
+      const holder = holderOf(path);
       if (holder === process.pid) throw new LabFolderError("lab-locked", `the lab in ${folder} is already open in this process`);
       if (holder !== undefined)
         throw new LabFolderError("lab-locked", `the lab in ${folder} is open in process ${holder}; close it there, or give another folder with --lab`);
@@ -210,8 +215,7 @@ export function lockLab(folder: string): (now?: string) => void {
         if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
         continue;
       }
-      const old = readFileSync(taken, "utf8");
-      if (alive(Number(old.split(" ")[0]), old) && !existsSync(path)) renameSync(taken, path);
+      if (holderOf(taken) !== undefined && !existsSync(path)) renameSync(taken, path);
       else rmSync(taken);
     }
   } finally {
@@ -229,18 +233,7 @@ function clearDead(folder: string): void {
   for (const name of readdirSync(folder)) {
     if (!name.startsWith(`${LOCK}.`)) continue;
     const pid = Number(name.split(".")[2]);
-    if (pid !== process.pid && !alive(pid, "")) rmSync(join(folder, name), { force: true });
-  }
-}
-
-function isHeld(path: string): boolean {
-  try {
-    const file = lockFileNow(path, "segment");
-    if (file !== undefined) closeSync(file.fd);
-    return file === undefined;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
-    return false; // it was given free just now
+    if (pid !== process.pid && !alive(pid)) rmSync(join(folder, name), { force: true });
   }
 }
 
@@ -266,15 +259,13 @@ function release(path: string, text: string): void {
   }
 }
 
-/** @param lock the whole text of the lock; locks of earlier versions name the process only */
-function alive(pid: number, lock: string): boolean {
-  const [, start = ""] = lock.split(" ");
+function alive(pid: number): boolean {
   try {
     process.kill(pid, 0);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "EPERM") return false;
   }
-  return start === "" || startOf(pid) === "" || startOf(pid) === start;
+  return true;
 }
 
 /** When a process started, in the kernel's ticks since boot; "" where the system does not tell (field 22 of /proc/PID/stat). */

@@ -14,5 +14,5 @@ function isLabWord(word: unknown): word is LabWord {
 /** @param onGone called when the parent is no more: a member of a lab does not outlive it */
 export function labChannel(onGone: () => void): LabChannel | undefined {
   const parent = parentChannel<MemberWord>(onGone);
-  return parent && { ...parent, onWord: (listener) => process.on("message", (word) => void (isLabWord(word) && listener(word))) };
+  return parent && { ...parent, onWord: (listener) => parent.listen((word) => void (isLabWord(word) && listener(word))) };
 }

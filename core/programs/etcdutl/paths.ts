@@ -1,5 +1,5 @@
-/** Files of a data-dir, and what is said of those that are not there. */
-import { join } from "node:path";
+/** Files of a data-dir, and what is said of those that are not there. With slashes, which every system takes: they are shown on hosts too. */
+import { join } from "node:path/posix";
 import { DiskError } from "../../ground/platform/disk.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
 

@@ -61,6 +61,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   const watches = new Watches(channel);
   const gone = new AbortController();
   const link = parentChannel<ApiserverWord>(() => gone.abort());
+  link?.listen();
   const trace = new Trace(clock, link);
   const store = new TraceStore(
     new EtcdStore(client, watches, new EventLeases(tracedGrants(client, trace), clock, { seconds: settings.etcd.leaseReuseS, objects: 1000 })),
@@ -143,7 +144,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     audit.close();
     return 1;
   }
-  state.port = (server.address() as AddressInfo).port;
+  state.port = settings.bind.port || (server.address() as AddressInfo).port;
   log(`Serving securely on ${settings.bind.address}:${state.port}`);
   link?.send({
     type: "hello",

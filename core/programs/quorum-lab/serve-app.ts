@@ -14,7 +14,7 @@ export async function serveApp(args: ServeArguments, version: string, signal: Ab
     const served = await serveWindow({ host: desk, folder: windowFolder(), port: args.port, settings: windowSettings() });
     try {
       process.stdout.write(`Quorum Lab: ${served.url}\n`);
-      for (const host of lab.hosts) process.stdout.write(`${host.name}\t${host.clientUrl}\n`);
+      for (const host of lab.hosts) process.stdout.write(`${host.name}\t${host.outsideUrl}\n`);
       for (const { at, leadsTo } of lab.published) process.stdout.write(`${leadsTo}\tother machines reach it at ${at}\n`);
       if (args.open) openBrowser(served.url);
       lab.start();

@@ -9,7 +9,7 @@ import { type Disk, DiskError, type DiskFile, type HeldLock, type LockKind } fro
 import { lockFile } from "./file-lock.ts";
 import { lockByName } from "./name-lock.ts";
 import { SyncPace } from "./sync-pace.ts";
-import { mkdir, open, readdir, rename, rm, stat } from "../rights/fs.ts";
+import { mkdir, open, readdir, rename, renameSync, rm, stat } from "../rights/fs.ts";
 
 /** Of the largest pages that a system has. */
 const BOTH_META_PAGES = 2 * 64 * 1024;
@@ -178,7 +178,7 @@ export const nodeDisk: Disk = {
     guarded("mkdir", path, async () => {
       await mkdir(path, { recursive: true, mode: 0o700 });
     }),
-  rename: (from, to) => guarded("rename", from, () => rename(from, to)),
+  rename: (from, to) => guarded("rename", from, async () => (process.platform === "win32" ? renameSync(from, to) : rename(from, to))),
   remove: (path) => guarded("unlink", path, () => rm(path, { recursive: true, force: true })),
   syncDirectory: (path) =>
     guarded("fsync", path, async () => {

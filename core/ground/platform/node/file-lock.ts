@@ -1,13 +1,16 @@
 /**
  * Locks as etcd and bbolt take them, so that their programs and ours keep out of each other's files. Node has neither flock(2) nor
  * fcntl(2). But such a lock belongs to the open file and not to the process that asked for it: a child that inherits the
- * descriptor takes it and ends, and it stays ours until we close the file or die, however that happens.
+ * descriptor takes it and ends, and it stays ours until we close the file or die, however that happens. macOS takes the lock while
+ * opening, and so does Windows, on a stand-in.
  */
 import { spawn, spawnSync, type SpawnOptions } from "node:child_process";
 import { closeSync, constants, fstatSync, openSync, readFileSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import type { LockKind } from "../disk.ts";
 
-/** An open file with its lock, which closing it ends. */
+/** A lock, which closing `fd` ends. */
 export interface LockedFile {
   readonly fd: number;
   /** no other file has it while this one is open */
@@ -47,6 +50,9 @@ const waysTo: Readonly<Record<LockKind, readonly Way[]>> = {
 const isBsd = /^(darwin|.*bsd)$/.test(process.platform);
 const openingFlags: Readonly<Record<LockKind, number>> = { write: 0x24, read: 0x14, segment: 0x24 };
 
+/** libuv's UV_FS_O_EXLOCK and UV_FS_O_TEMPORARY on Windows: nobody else can open the file, and it goes when it is closed. */
+const ALONE_AND_PASSING = 0x1000_0000 | 0x40;
+
 const absent = new Set<string>();
 let weakness: string | undefined;
 
@@ -78,8 +84,26 @@ export function lockFileNow(path: string, kind: LockKind): LockedFile | undefine
   return step.value;
 }
 
-/** Whether anybody on this machine has a "segment" lock on the file, as far as the kernel tells; costs next to nothing. */
+/** Whether locks taken so far keep at least programs of ours out. */
+export function locksHold(): boolean {
+  return weakness === undefined || process.platform === "win32";
+}
+
+/** Whether somebody has a "segment" lock on the file, found out by taking it for a moment. */
+export function isHeld(path: string): boolean {
+  try {
+    const file = lockFileNow(path, "segment");
+    if (file !== undefined) closeSync(file.fd);
+    return file === undefined;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
+    return false;
+  }
+}
+
+/** The same, as far as it is known without starting a program; costs next to nothing. */
 export function isLocked(path: string): boolean {
+  if (process.platform !== "linux") return isHeld(path);
   const found = statSync(path, { bigint: true, throwIfNoEntry: false });
   return found !== undefined && isListed(found, "segment");
 }
@@ -96,7 +120,7 @@ type Outcome = number | null | NodeJS.ErrnoException;
 /** Says what to run, and is told how that ended. */
 function* lock(path: string, kind: LockKind): Generator<Errand, LockedFile | undefined, Outcome> {
   for (;;) {
-    const file = open(path, kind);
+    const file = process.platform === "win32" ? openStandIn(path, kind) : open(path, kind);
     if (file === undefined) return undefined;
     let isOurs = false;
     try {
@@ -125,9 +149,28 @@ function open(path: string, kind: LockKind): LockedFile | undefined {
   return { fd, identity: { dev, ino } };
 }
 
+/**
+ * Windows' lock keeps everybody from opening a file, its holder too, and the folder of an open file cannot be moved. So the lock is taken on
+ * an empty file elsewhere that is named after this one. It cannot be shared: who reads only looks that nobody writes.
+ */
+function openStandIn(path: string, kind: LockKind): LockedFile | undefined {
+  const { dev, ino } = statSync(path, { bigint: true });
+  let fd: number;
+  try {
+    fd = openSync(join(tmpdir(), `quorum-lab-lock-${dev}-${ino}`), constants.O_RDWR | constants.O_CREAT | ALONE_AND_PASSING);
+  } catch (error) {
+    // EPERM: its holder is closing it just now
+    if (["EBUSY", "EPERM"].includes((error as NodeJS.ErrnoException).code ?? "")) return undefined;
+    throw error;
+  }
+  if (kind !== "read") return { fd, identity: { dev, ino } };
+  closeSync(fd);
+  return open(path, kind);
+}
+
 /** @throws NodeJS.ErrnoException there is no room for a child: that says nothing about the lock */
 function* take({ fd, identity }: LockedFile, kind: LockKind): Generator<Errand, boolean, Outcome> {
-  if (process.platform === "win32") weakness = "Windows lends a program like this one no locks";
+  if (process.platform === "win32") weakness = "node cannot take the locks that etcd takes on Windows";
   if (process.platform !== "linux") return true;
   let refusal: number | undefined;
   for (const way of waysTo[kind]) {

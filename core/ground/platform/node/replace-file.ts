@@ -1,6 +1,7 @@
 /** A file's new content in one step: whoever is killed in the midst, or finds the disk full, leaves the old file, or none. */
-import { renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { renameSync } from "./rename.ts";
 
 /** For one writer at a time. @param mode default: that of the file in whose place it comes, or 0644 */
 export function replaceFile(path: string, content: string | Uint8Array, mode?: number): void {

@@ -3,6 +3,8 @@
  * fail with the same errors. For all other paths they are node's own. It teaches; it is no wall against whoever sits at the terminal.
  */
 import fs from "node:fs";
+import * as links from "../node/links.ts";
+import { renameSync as renameOpen } from "../node/rename.ts";
 import { type Afterwards, HostFile } from "./host-file.ts";
 import { currentUser } from "./user.ts";
 
@@ -15,11 +17,12 @@ type Rule = (file: HostFile, ...rest: never[]) => Afterwards;
 type Options = { readonly mode?: number; readonly recursive?: boolean } | undefined;
 type Call = (...args: unknown[]) => unknown;
 
-function guarded<Name extends keyof typeof fs>(name: Name, call: string, rule: Rule): (typeof fs)[Name] {
+/** @param instead of node's own, where Windows needs another */
+function guarded<Name extends keyof typeof fs>(name: Name, call: string, rule: Rule, instead?: unknown): (typeof fs)[Name] {
   return ((path: unknown, ...rest: never[]) => {
     const file = HostFile.at(path, call);
     const afterwards = file && rule(file, ...rest);
-    const result = (fs[name] as Call)(path, ...rest);
+    const result = ((instead ?? fs[name]) as Call)(path, ...rest);
     afterwards?.();
     return file !== undefined && result instanceof fs.Stats ? file.overlay(result) : result;
   }) as (typeof fs)[Name];
@@ -62,8 +65,8 @@ const copying: Rule = (file, to: string) => {
 };
 
 export const statSync = guarded("statSync", "stat", looking);
-export const lstatSync = guarded("lstatSync", "lstat", looking);
-export const readlinkSync = guarded("readlinkSync", "readlink", looking);
+export const lstatSync = guarded("lstatSync", "lstat", looking, links.lstatSync);
+export const readlinkSync = guarded("readlinkSync", "readlink", looking, links.readlinkSync);
 export const openSync = guarded("openSync", "open", opening);
 export const readFileSync = guarded("readFileSync", "open", reading);
 export const readdirSync = guarded("readdirSync", "open", reading);
@@ -77,7 +80,7 @@ export const mkdirSync = guarded("mkdirSync", "mkdir", making);
 export const rmSync = guarded("rmSync", "unlink", removing);
 export const unlinkSync = guarded("unlinkSync", "unlink", removing);
 export const rmdirSync = guarded("rmdirSync", "rmdir", removing);
-export const renameSync = guarded("renameSync", "rename", renaming);
+export const renameSync = guarded("renameSync", "rename", renaming, renameOpen);
 export const linkSync = guarded("linkSync", "link", (file, to: string) => file.name(HostFile.at(to, "link")));
 export const utimesSync = guarded("utimesSync", "utime", (file) => file.touch());
 export const lutimesSync = guarded("lutimesSync", "lutime", (file) => file.touch());
@@ -103,10 +106,10 @@ export function existsSync(path: string): boolean {
   }
 }
 
-export const symlinkSync: typeof fs.symlinkSync = (target, path, type) => {
+export function symlinkSync(target: string, path: string): void {
   HostFile.at(path, "symlink")?.create(undefined);
-  fs.symlinkSync(target, path, type);
-};
+  links.symlinkSync(target, path);
+}
 
 export function cpSync(from: string, to: string, options: fs.CopySyncOptions): void {
   const steps: Afterwards[] = [];

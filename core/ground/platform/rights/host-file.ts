@@ -44,7 +44,7 @@ export class HostFile {
   /** Puts the host's owner and mode in the place of this machine's. */
   overlay(stats: Stats, path = this.path): Stats {
     // Windows tells 0666 of everything
-    const usual = WINDOWS ? (stats.isDirectory() ? 0o755 : 0o644) : stats.mode & 0o7777;
+    const usual = WINDOWS && !stats.isSymbolicLink() ? (stats.isDirectory() ? 0o755 : 0o644) : stats.mode & 0o7777;
     const { uid, gid, mode = usual } = this.owners.get(path);
     return Object.assign(stats, { uid, gid, mode: (stats.mode & ~0o7777) | mode });
   }

@@ -7,6 +7,7 @@
  */
 import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, sep } from "node:path";
+import { shownName } from "../node/file-names.ts";
 import { replaceFile } from "../node/replace-file.ts";
 import { becomeUser, forgetUsers, type User } from "./user.ts";
 
@@ -92,7 +93,7 @@ export class Owners {
   }
 
   private key(path: string): string {
-    return path.slice(this.root.length).replaceAll(sep, "/");
+    return shownName(path.slice(this.root.length).replaceAll(sep, "/"));
   }
 
   private below(path: string): Line[] {

@@ -1,5 +1,6 @@
 /** cp: files and folders within a host, as big as a data folder of etcd is, with modes, times and links where they are wanted. */
 import { posix } from "node:path";
+import { shownName } from "../../../ground/platform/node/file-names.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder, maskOf } from "./made.ts";
@@ -121,7 +122,7 @@ class Copying {
       }
       if (call.has("v")) io.stdout.write(`${quoted(from)} -> ${quoted(to)}\n`);
     }
-    for (const name of readdirSync(whole).sort()) {
+    for (const name of readdirSync(whole).map(shownName).sort()) {
       if (io.signal.aborted) return;
       await this.copy(posix.join(from, name), `${to.replace(/\/+$/, "")}/${name}`, false);
     }

@@ -170,9 +170,9 @@ function headOf(answer: IncomingMessage): string {
 }
 
 function tellVerbosely(url: URL, method: string, answer: IncomingMessage, io: ProgramIo): void {
-  const { socket } = answer;
+  const { host } = io.addressBook.resolve({ host: url.hostname, port: 0 });
   const lines = [
-    `* Connected to ${url.hostname} (${socket.remoteAddress ?? "?"}) port ${socket.remotePort ?? 0}`,
+    `* Connected to ${url.hostname} (${host}) port ${url.port || (url.protocol === "https:" ? 443 : 80)}`,
     `> ${method} ${url.pathname}${url.search} HTTP/1.1`,
     `> Host: ${url.host}`,
     ">",

@@ -1,5 +1,6 @@
 /** diff as GNU's: line by line, in its normal form or with -u, and folder by folder with -r. */
 import { posix } from "node:path";
+import { shownName } from "../../../ground/platform/node/file-names.ts";
 import { diffArrays } from "diff";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
@@ -185,7 +186,7 @@ class Comparison {
     const { call } = this;
     const { io } = call;
     const namesIn = (folder: string): string[] =>
-      (isFolder(io, folder) ? readdirSync(io.path(folder)) : []).filter((name) => !this.excluded.some((one) => one.test(name)));
+      (isFolder(io, folder) ? readdirSync(io.path(folder)).map(shownName) : []).filter((name) => !this.excluded.some((one) => one.test(name)));
     const [inA, inB] = [namesIn(a), namesIn(b)];
     const flags = io.argv.filter((word) => !call.words.includes(word)).map((word) => `${word} `);
     let status = 0;

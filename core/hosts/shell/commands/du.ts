@@ -1,4 +1,5 @@
 /** du: what files and folders take of the disk, not how long they say they are: a log of etcd is made long before it is full. */
+import { shownName } from "../../../ground/platform/node/file-names.ts";
 import type { Commands } from "./command.ts";
 import { ownStat, statOf, whyAbsent } from "./own-path.ts";
 import { patternOf } from "./find/file.ts";
@@ -53,7 +54,7 @@ class Usage {
     const own = this.apparent ? (stats.isDirectory() ? 4096 : stats.size) : stats.blocks * 512;
     let [below, folders] = [0, 0];
     if (stats.isDirectory()) {
-      for (const child of readdirSync(call.io.path(name)).sort()) {
+      for (const child of readdirSync(call.io.path(name)).map(shownName).sort()) {
         const path = `${name.replace(/\/$/, "")}/${child}`;
         const size = this.sizeOf(path, level + 1);
         if (call.has("S") && ownStat(call.io, path)?.isDirectory() === true) folders += size;

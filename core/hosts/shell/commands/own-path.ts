@@ -1,5 +1,7 @@
 /** Files by their own names: a link is itself there, and not what it leads to. */
 import { join, posix } from "node:path";
+import { storedName } from "../../../ground/platform/node/file-names.ts";
+import { linksAreFiles } from "../../../ground/platform/node/links.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
 import { lstatSync, type Stats, readlinkSync, statSync } from "../../../ground/platform/rights/fs.ts";
@@ -7,7 +9,7 @@ import { lstatSync, type Stats, readlinkSync, statSync } from "../../../ground/p
 /** @returns the real path */
 export function ownPath(io: ProgramIo, name: string): string {
   const base = posix.basename(name);
-  return base === "" || base === "." || base === ".." ? io.path(name) : join(io.path(posix.dirname(name)), base);
+  return base === "" || base === "." || base === ".." ? io.path(name) : join(io.path(posix.dirname(name)), storedName(base));
 }
 
 /** @returns undefined where there is nothing */
@@ -50,5 +52,5 @@ export function targetOf(host: ShellHost, real: string): string {
 
 /** What to write into a link, so that the machine's programs can follow it, too. */
 export function targetFor(host: ShellHost, target: string): string {
-  return target.startsWith("/") ? host.files.root + target : target;
+  return target.startsWith("/") && !linksAreFiles ? host.files.root + target : target;
 }

@@ -1,12 +1,13 @@
 /** A name itself, where it is a link: `ProgramIo.path` gives what it leads to. */
 import { join, posix } from "node:path";
+import { storedName } from "../../../ground/platform/node/file-names.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { lstatSync } from "../../../ground/platform/rights/fs.ts";
 
 /** @returns the real path of `name`, with links followed in its folders alone */
 export function unfollowed(io: ProgramIo, name: string): string {
   const whole = posix.resolve(io.cwd, name);
-  const own = join(io.path(posix.dirname(whole)), posix.basename(whole));
+  const own = join(io.path(posix.dirname(whole)), storedName(posix.basename(whole)));
   // a container's mounts lie elsewhere than beside their neighbours
   return isLink(own) ? own : io.path(whole);
 }

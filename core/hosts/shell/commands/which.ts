@@ -1,4 +1,5 @@
 /** which: where a program lies that a name starts. */
+import { mayRun } from "../../files/may-run.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 
 const which: ShellCommand = async (io, shell) => {
@@ -13,7 +14,7 @@ const which: ShellCommand = async (io, shell) => {
   const { fileSystem } = shell;
   const runs = async (path: string): Promise<boolean> =>
     fileSystem.stat(fileSystem.resolvePath(io.cwd, path)).then(
-      ({ isDirectory, mode }) => !isDirectory && (mode & 0o111) !== 0,
+      ({ isDirectory, mode }) => !isDirectory && mayRun(mode),
       () => false,
     );
   let code = names.length === 0 ? 1 : 0;

@@ -1,4 +1,6 @@
 /** What can be asked of files, texts and numbers: the operators of `[[ ]]` and of `test`. */
+import { mayRun } from "../../files/may-run.ts";
+import { storedName } from "../../../ground/platform/node/file-names.ts";
 import type { IFileSystem } from "just-bash";
 import type { HostFiles } from "../world.ts";
 import { ShellError } from "./jumps.ts";
@@ -88,7 +90,7 @@ export class Conditions {
     if (operator === "-e" || operator === "-a") return true;
     const right = RIGHTS[operator];
     if (right === undefined) return KINDS[operator]?.(info) ?? false;
-    if (operator === "-x" && !info.isDirectory() && (info.mode & 0o111) === 0) return false;
+    if (operator === "-x" && !info.isDirectory() && !mayRun(info.mode)) return false;
     try {
       accessSync(path!, right);
       return true;
@@ -110,7 +112,7 @@ export class Conditions {
   private linked(name: string): boolean {
     const slash = name.lastIndexOf("/");
     const folder = this.real(slash < 0 ? "." : name.slice(0, slash) || "/");
-    return folder !== undefined && statOf(`${folder}/${name.slice(slash + 1)}`, lstatSync)?.isSymbolicLink() === true;
+    return folder !== undefined && statOf(`${folder}/${storedName(name.slice(slash + 1))}`, lstatSync)?.isSymbolicLink() === true;
   }
 
   /** All but `==`, `!=` and `=~`, which each of the two commands reads in its own way. */

@@ -1,4 +1,5 @@
 /** Which program a command's name means: one of the lab's, or a file that somebody wrote. */
+import { mayRun } from "../../files/may-run.ts";
 import type { Program } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { HostFiles } from "../world.ts";
@@ -55,7 +56,7 @@ export class Lookup {
     }
     if (info === undefined) return problem("No such file or directory", 127);
     if (info.isDirectory()) return problem("Is a directory", 126);
-    if ((info.mode & 0o111) === 0) return problem("Permission denied", 126);
+    if (!mayRun(info.mode)) return problem("Permission denied", 126);
     const text = readFileSync(real);
     const start = text.subarray(0, 256).toString("utf8");
     if (!start.startsWith("#!")) {

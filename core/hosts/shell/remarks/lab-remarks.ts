@@ -1,4 +1,5 @@
 /** The remarks at work: reads each command of a pipeline as it was meant, says so, and does what must follow. */
+import { basename } from "node:path";
 import type { Command } from "unbash";
 import type { ShellControl } from "../commands/command.ts";
 import type { Reader, Replacement } from "../language/evaluator.ts";
@@ -132,7 +133,7 @@ export class LabRemarks implements Reader {
       return;
     }
     rmSync(path, { force: true });
-    symlinkSync(target.slice(target.lastIndexOf("/") + 1), path);
+    symlinkSync(basename(target), path);
     this.shell.remark(`saved as ${saved}, and ${as} leads to it too, as the lines that follow expect`);
   }
 }

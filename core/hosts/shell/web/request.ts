@@ -2,6 +2,8 @@
 import { type IncomingMessage, request as plainRequest } from "node:http";
 import { request as tlsRequest } from "node:https";
 import { isIP } from "node:net";
+import { basename } from "node:path";
+import { checkServerIdentity } from "node:tls";
 import type { AddressBook } from "../../../ground/platform/address-book.ts";
 import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 
@@ -60,6 +62,8 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
           ...options,
           rejectUnauthorized: !request.insecure,
           ...(isIP(name) === 0 ? { servername: name } : { servername: "" }),
+          // of the host that was asked for, wherever the book has led
+          checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
           ...(request.ca !== "" && { ca: fileOf(request.ca, 77, "error setting certificate verify locations") }),
           ...(request.cert !== "" && {
             cert: fileOf(request.cert, 58, "could not load PEM client certificate"),
@@ -84,7 +88,7 @@ function fileOf(path: string, code: number, words: string): Buffer {
   try {
     return readFileSync(path);
   } catch {
-    throw new WebError(code, `${words}: ${path.split("/").at(-1)!}`);
+    throw new WebError(code, `${words}: ${basename(path)}`);
   }
 }
 

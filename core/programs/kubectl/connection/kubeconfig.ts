@@ -2,7 +2,7 @@
  * The kubeconfig: which server, whose credentials, which namespace (client-go tools/clientcmd). Files of `$KUBECONFIG` are merged, the
  * first that says something wins; a change goes into the file that the changed entry stands in.
  */
-import { dirname, join } from "node:path";
+import { dirname, posix } from "node:path";
 import { parse } from "yaml";
 import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
@@ -145,7 +145,7 @@ export function readKubeconfig(io: ProgramIo, explicit: string): Kubeconfig {
       ? [explicit]
       : listed !== undefined && listed !== ""
         ? listed.split(":").filter((one) => one !== "")
-        : [join(io.env["HOME"] ?? "/root", ".kube/config")];
+        : [posix.join(io.env["HOME"] ?? "/root", ".kube/config")];
   const shown = new Map(typed.map((name) => [io.path(name), name]));
   if (explicit !== "" && !existsSync(io.path(explicit))) throw new KubectlError(`stat ${explicit}: no such file or directory`);
   return new Kubeconfig([...shown.keys()], shown);

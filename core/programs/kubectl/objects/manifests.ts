@@ -1,5 +1,5 @@
 /** Manifests as `-f` names them: files, folders, stdin; YAML or JSON, several documents, lists taken apart. */
-import { join } from "node:path";
+import { join } from "node:path/posix";
 import { type Document, parseAllDocuments } from "yaml";
 import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";

@@ -2,6 +2,7 @@
 import { join, posix } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import { shownName, storedName } from "../../../../ground/platform/node/file-names.ts";
 import { readDate } from "../../../../programs/dates/read.ts";
 import { zoneOf } from "../../../../programs/dates/zones.ts";
 import { isPacked, packed } from "../../gzip-stream.ts";
@@ -152,7 +153,7 @@ class Packer {
     if (isExcluded(name, member.excluded)) return;
     let stats: Stats;
     try {
-      stats = (run.asked.has("dereference") ? statSync : lstatSync)(real);
+      stats = run.asked.has("dereference") ? statSync(real) : lstatSync(real);
     } catch (error) {
       run.fail(`${name}: Cannot stat: ${fileError(error)}`);
       return;
@@ -166,8 +167,8 @@ class Packer {
     if (stats.isDirectory()) {
       if (isNew) await this.add(add, { ...common, path: path.replace(/\/?$/, "/"), kind: "folder" }, name);
       if (member.recurses)
-        for (const child of readdirSync(real).sort())
-          await this.one(join(real, child), posix.normalize(name) === "/" ? `/${child}` : `${name}/${child}`, member, add);
+        for (const child of readdirSync(real).map(shownName).sort())
+          await this.one(join(real, storedName(child)), posix.normalize(name) === "/" ? `/${child}` : `${name}/${child}`, member, add);
     } else if (!isNew) return;
     else if (stats.isSymbolicLink()) await this.add(add, { ...common, kind: "link", target: run.targetShown(readlinkSync(real)) }, name);
     else if (twin !== undefined) await this.add(add, { ...common, kind: "twin", target: twin }, name);

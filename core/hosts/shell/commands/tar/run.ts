@@ -1,5 +1,6 @@
 /** One call of tar: what it was asked for, what it says, and the exit code that comes of it. */
 import { isAbsolute, posix } from "node:path";
+import { linksAreFiles } from "../../../../ground/platform/node/links.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { formatted } from "../../../../programs/dates/format.ts";
 import { zoneOf } from "../../../../programs/dates/zones.ts";
@@ -41,7 +42,7 @@ export class Run {
     return isAbsolute(target) ? this.files.shown(target) : target;
   }
   targetStored(target: string): string {
-    return target.startsWith("/") ? unfollowed(this.io, target) : target;
+    return target.startsWith("/") && !linksAreFiles ? unfollowed(this.io, target) : target;
   }
 
   note(text: string): void {

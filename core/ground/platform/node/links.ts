@@ -1,0 +1,38 @@
+/**
+ * Symbolic links in a lab's folder, with node's names for the calls. Making one takes a right on Windows that most users lack, so there a link
+ * is a small file with a mark and its target. The lab follows the links of its hosts itself anyway.
+ */
+import * as fs from "node:fs";
+
+export const linksAreFiles = process.platform === "win32";
+
+/** With a byte that no text has. */
+const MARK = "!<symlink>\0";
+const TARGET_BYTES_MAX = 1024;
+
+export function symlinkSync(target: string, path: string): void {
+  if (linksAreFiles) fs.writeFileSync(path, MARK + target, { flag: "wx" });
+  else fs.symlinkSync(target, path);
+}
+
+export function readlinkSync(path: string): string {
+  return (linksAreFiles ? targetIn(path, fs.lstatSync(path)) : undefined) ?? fs.readlinkSync(path);
+}
+
+export function lstatSync(path: string): fs.Stats;
+export function lstatSync(path: string, options: { readonly throwIfNoEntry: false }): fs.Stats | undefined;
+export function lstatSync(path: string, options?: { readonly throwIfNoEntry: false }): fs.Stats | undefined {
+  const stats = fs.lstatSync(path, options);
+  if (!linksAreFiles || stats === undefined || targetIn(path, stats) === undefined) return stats;
+  return Object.assign(stats, { mode: fs.constants.S_IFLNK | 0o777, size: stats.size - MARK.length });
+}
+
+function targetIn(path: string, stats: fs.Stats): string | undefined {
+  if (!stats.isFile() || stats.size <= MARK.length || stats.size > MARK.length + TARGET_BYTES_MAX) return undefined;
+  try {
+    const text = fs.readFileSync(path, "utf8");
+    return text.startsWith(MARK) ? text.slice(MARK.length) : undefined;
+  } catch {
+    return undefined; // gone, or in use: whoever opens it is told
+  }
+}

@@ -1,0 +1,21 @@
+/** Reference solutions pass on every system. Here a short one; `PLATFORM_DRILLS=all` runs all, `PLATFORM_DRILLS=learner,nospace` some. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { lacks, Laptop, systems } from "./systems.ts";
+
+const all = readdirSync(join(import.meta.dirname, "../../resources/drills")).filter((name) => name !== "README.md");
+/** one that writes each host's addresses itself, and one that installs programs and enables a unit */
+const SHORT: Readonly<Record<string, string>> = { darwin: "ha-from-empty", win32: "install-from-scratch" };
+
+describe.skipIf(lacks !== "").each(systems)("drills on $name", ({ platform }) => {
+  const wanted = process.env.PLATFORM_DRILLS ?? SHORT[platform]!;
+  let laptop: Laptop;
+  beforeAll(() => void (laptop = new Laptop(platform)));
+  afterAll(() => laptop.remove());
+
+  it.concurrent.each(wanted === "all" ? all : wanted.split(","))("%s", { timeout: 1_200_000 }, async (name) => {
+    const out = await laptop.run("quorum-lab", "drill", "run", name, "--seed", "1", "--solution", "reference", "--json");
+    expect(JSON.parse(out.trim().split("\n").at(-1)!)).toMatchObject({ drill: name, passed: true });
+  });
+});

@@ -1,0 +1,41 @@
+/** Where hosts have most ports and links, and where the clients are other people's. */
+import { createRequire } from "node:module";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { OpenLab } from "./open-lab.ts";
+import { lacks, Laptop, systems } from "./systems.ts";
+
+describe.skipIf(lacks !== "").each(systems)("on $name", ({ platform }) => {
+  let laptop: Laptop;
+  beforeAll(() => void (laptop = new Laptop(platform)));
+  afterAll(() => laptop.remove());
+
+  it("each host of a kubeadm lab has its etcd, API server and kubelet at the usual ports", { timeout: 400_000 }, async () => {
+    // hosts can be in each other's way only where they share an address
+    const hosts = platform === "darwin" ? ["m1", "m2"] : ["m1"];
+    await laptop.run("quorum-lab", "lab", "create", "kube", "--template", "kubeadm", "--members", String(hosts.length));
+    const lab = new OpenLab(laptop, "kube");
+    onTestFinished(() => lab.kill());
+    await lab.connect();
+    for (const host of hosts) {
+      await lab.until(`kubectl get node ${host}`, " Ready");
+      await lab.until(`ssh ${host} curl -s 127.0.0.1:2381/health`, '"health":"true"');
+      await lab.until(`curl -s --cacert /etc/kubernetes/pki/ca.crt https://${host}:6443/livez`, /^ok/);
+      await lab.until(`kubectl get --raw /api/v1/namespaces/kube-system/pods/etcd-${host}/log | grep Running:`, `--name=${host}`);
+    }
+    expect(await lab.type("cat /var/log/containers/etcd-m1_* | grep 'opened backend db'")).toContain('"/var/lib/etcd/member/snap/db"');
+    await lab.until("kubectl create deployment web --image nginx; kubectl scale deployment web --replicas 2", "scaled");
+    await lab.until("kubectl get deployment web", "2/2");
+    await lab.ask("member.restart", { host: "m1" });
+    await lab.until("curl -s 127.0.0.1:2381/health", '"health":"true"');
+  });
+
+  it("a cluster for tests advertises URLs that any client can dial", async () => {
+    const script = `require(process.argv[1]).startCluster({ members: 1 }).then(async (cluster) => {
+      const { members } = await (await fetch(cluster.endpoints[0] + "/v3/cluster/member/list", { method: "POST", body: "{}" })).json();
+      console.log(await (await fetch(members[0].clientURLs[0] + "/health")).text());
+      await cluster.stop();
+    })`;
+    const { out, err } = await laptop.node("-e", script, createRequire(import.meta.url).resolve("quorum-lab")).finished;
+    expect(out, err).toContain('"health":"true"');
+  });
+});

@@ -1,0 +1,99 @@
+/** A lab in the built program, used as its window uses it: commands, state, and a terminal on m1. */
+import { once } from "node:events";
+import { stripVTControlCharacters } from "node:util";
+import { expect, vi } from "vitest";
+import { WebSocket } from "ws";
+import { SUBPROTOCOL, TOKEN_PREFIX } from "../../core/lab/carrier/guard.ts";
+import type { CommandName, Commands, HostFrame } from "../../core/lab/contract/protocol.ts";
+import type { MemberView } from "../../core/lab/contract/state.ts";
+import { alive } from "../shell/quorum-lab.ts";
+import type { Laptop } from "./systems.ts";
+
+export const PATIENT = { timeout: 120_000, interval: 20 };
+const PROMPT = /root@m1:\S*# $/;
+
+export class OpenLab {
+  readonly members = new Map<string, MemberView>();
+  folder = "";
+  private readonly program: ReturnType<Laptop["start"]>;
+  private readonly replies: ((frame: Extract<HostFrame, { type: "reply" }>) => void)[] = [];
+  private socket: WebSocket | undefined;
+  private terminal = "";
+  private screen = "";
+
+  constructor(laptop: Laptop, name: string) {
+    this.program = laptop.start("quorum-lab", "start", "--lab", name, "--port", "0", "--no-open");
+  }
+
+  async connect(): Promise<void> {
+    const { text } = this.program;
+    await vi.waitFor(() => expect(text.out + text.err).toContain("\n"), PATIENT);
+    expect(text.out, text.err).toContain("Quorum Lab: ");
+    const { host, hash, origin } = new URL(/http\S+/.exec(text.out)![0]);
+    this.socket = new WebSocket(`ws://${host}/contract`, [SUBPROTOCOL, TOKEN_PREFIX + hash.slice(1)], { origin });
+    this.socket.on("message", (data: Buffer) => this.take(JSON.parse(data.toString()) as HostFrame));
+    await once(this.socket, "message");
+    this.terminal = (await this.ask("terminal.open", { host: "m1", columns: 500, rows: 50 })).id;
+    await this.shown(PROMPT);
+    await this.type("export ETCDCTL_COMMAND_TIMEOUT=60s ETCDCTL_DIAL_TIMEOUT=30s");
+  }
+
+  ask<Name extends CommandName>(name: Name, args: Commands[Name]["args"]): Promise<Commands[Name]["reply"]> {
+    return new Promise((resolve, reject) => {
+      const id = this.replies.push((frame) => (frame.ok ? resolve(frame.value as Commands[Name]["reply"]) : reject(new Error(frame.error.message))));
+      this.socket!.send(JSON.stringify({ type: "command", id, name, args }));
+    });
+  }
+
+  /** @returns what stands between the line and the next prompt */
+  async type(line: string): Promise<string> {
+    this.screen = "";
+    await this.ask("terminal.input", { id: this.terminal, data: `${line}\r` });
+    const whole = new RegExp(`\\n([^]*)${PROMPT.source}`);
+    return whole.exec(await this.shown(whole))![1]!;
+  }
+
+  /** Types a line again until it says that. */
+  async until(line: string, says: RegExp | string): Promise<void> {
+    await vi.waitFor(async () => expect(await this.type(line)).toMatch(says), { ...PATIENT, interval: 300 });
+  }
+
+  async leader(): Promise<string> {
+    let leaders: MemberView[] = [];
+    const look = () => (leaders = [...this.members.values()].filter(({ process, raft }) => process === "running" && raft?.role === "leader"));
+    await vi.waitFor(() => expect(look()).toHaveLength(1), PATIENT);
+    return leaders[0]!.host;
+  }
+
+  async becomes(host: string, state: MemberView["process"]): Promise<void> {
+    await vi.waitFor(() => expect(this.members.get(host)).toMatchObject({ process: state }), PATIENT);
+  }
+
+  /** As a crash does; the members end by themselves. */
+  async kill(): Promise<void> {
+    this.socket?.terminate();
+    this.program.child.kill("SIGKILL");
+    await this.program.finished;
+    await vi.waitFor(() => expect([...this.members.values()].filter(({ pid }) => pid !== null && alive(pid))).toEqual([]), PATIENT);
+    this.members.clear();
+  }
+
+  private async shown(end: RegExp): Promise<string> {
+    let text = "";
+    await vi.waitFor(() => expect((text = stripVTControlCharacters(this.screen).replaceAll("\r", ""))).toMatch(end), PATIENT);
+    return text;
+  }
+
+  private take(frame: HostFrame): void {
+    if (frame.type === "reply") this.replies[frame.id - 1]!(frame);
+    else if (frame.type === "snapshot") {
+      this.folder = frame.state.lab.folder;
+      for (const member of frame.state.members) this.members.set(member.host, member);
+    } else {
+      for (const change of frame.changes) {
+        if (change.type === "member") this.members.set(change.member.host, change.member);
+        if (change.type === "terminal.output") this.screen += change.data;
+      }
+    }
+  }
+}

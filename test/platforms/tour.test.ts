@@ -1,0 +1,147 @@
+/** The tour of docs/tour.md and the further life of its lab. In order: later tests stand on what earlier ones did. */
+import { readFileSync, renameSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { OpenLab, PATIENT } from "./open-lab.ts";
+import { lacks, Laptop, systems } from "./systems.ts";
+
+const tour = readFileSync(join(import.meta.dirname, "../../docs/tour.md"), "utf8");
+/** The lines to type below a heading. */
+const linesOf = (heading: string): string[] => tour.split(`. ${heading}\n`)[1]!.split("```")[1]!.replaceAll("\\\n", "").trim().split("\n");
+
+describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => {
+  let laptop: Laptop;
+  let lab: OpenLab;
+  const allServe = (): Promise<void> => lab.until("etcdctl endpoint health --cluster", /(is healthy[^]*){3}/);
+  const play = async (heading: string): Promise<string> => {
+    let said = "";
+    for (const line of linesOf(heading)) said += await lab.type(line);
+    return said;
+  };
+
+  beforeAll(async () => {
+    laptop = new Laptop(platform);
+    await laptop.run("quorum-lab", "lab", "create", "tour");
+    lab = new OpenLab(laptop, "tour");
+    await lab.connect();
+    await allServe();
+  });
+  afterAll(async () => {
+    await lab?.kill();
+    laptop.remove();
+  });
+
+  it("takes first keys and a backup", async () => {
+    await lab.until("etcdctl put /color blue", "OK");
+    expect(await play("First keys")).toMatch(/^value1$[^]*^value1$[^]*^\/color$/m);
+    expect(await play("A backup")).toMatch(/Snapshot saved at snapshot\.db[^]*^[0-9a-f]+, \d+, \d+, /m);
+  });
+
+  it("gives each host an address with the usual ports, and other programs a way in", async () => {
+    const list = await lab.type("etcdctl member list");
+    for (const n of [1, 2, 3]) expect(list).toMatch(new RegExp(`m${n}, http://(127\\.0\\.[1-9]\\d*\\.${n}):2380, http://\\1:2379`));
+    const { id, clientUrl } = lab.members.get("m2")!;
+    expect(await lab.type("ssh m2 etcdctl --endpoints 127.0.0.1:2379 endpoint status")).toContain(id);
+    expect(await laptop.run("etcdctl", "--endpoints", clientUrl, "--dial-timeout=30s", "--command-timeout=60s", "endpoint", "status")).toContain(id);
+  });
+
+  it("starts a leader again that was killed with its files open", async () => {
+    const host = await lab.leader();
+    await lab.ask("member.kill", { host });
+    await lab.becomes(host, "killed");
+    expect(await lab.leader()).not.toBe(host);
+    await lab.ask("member.start", { host });
+    await lab.until(`etcdctl --endpoints ${host}:2379 get /color`, "blue");
+  });
+
+  it("restores the cluster after a disaster", async () => {
+    await lab.until("etcdctl put /color red", "OK");
+    expect(await play("A disaster")).toMatch(/(started[^]*){3}/);
+    await allServe();
+    await lab.until("etcdctl get /color", "blue");
+  });
+
+  it("holds messages back, and splits the cluster", async () => {
+    await lab.type("step on; step timer m1");
+    await lab.until("step list", "m1 to m2");
+    await lab.type("step off; fault isolate m3");
+    await lab.until("etcdctl put /split yes", "OK");
+    expect(await lab.type("ssh m3 etcdctl get /split --consistency=s")).toBe("");
+    await lab.type("fault heal");
+    await lab.until("ssh m3 etcdctl get /split --consistency=s", "yes");
+  });
+
+  it("shows what is on the disks, in the host's own paths", async () => {
+    const saved = async () => (await lab.ask("snapshots.list", {})).snapshots.find(({ path }) => path === "/root/snapshot.db")?.state;
+    await expect.poll(saved, { ...PATIENT, interval: 300 }).toBe("sound");
+    expect((await lab.ask("disk.files", { host: "m1" })).files.map(({ name }) => name)).toContain("member/snap/db");
+    expect(await lab.type("journalctl -u etcd | grep 'opened backend db'")).toContain('"/var/lib/etcd/member/snap/db"');
+    expect(await lab.type("curl -s localhost:2379/metrics | grep ^etcd_server_has_leader")).toMatch(/ [01]\n/);
+  });
+
+  it("pauses a member, or has the reason for the menus", async () => {
+    if (platform === "win32") {
+      expect(lab.members.get("m2")!.impossible?.paused).toBe("Windows has no signal that stops a process");
+      await expect(lab.ask("member.pause", { host: "m2" })).rejects.toThrow("Windows has no signal");
+      expect(await lab.type("kill -STOP $(pgrep etcd); pkill -STOP etcd")).toMatch(/(Operation not supported\n[^]*){2}/);
+    } else {
+      await lab.ask("member.pause", { host: "m2" });
+      await lab.becomes("m2", "paused");
+      await lab.ask("member.resume", { host: "m2" });
+    }
+    await allServe();
+  });
+
+  it("replaces and moves files that a member has open, and lets the member end in order", async () => {
+    expect(await lab.type("etcdctl defrag; ls /var/lib/etcd/member/snap | grep db")).toMatch(/^Finished defragmenting.*\ndb\n$/);
+    expect(await lab.type("mv /var/lib/etcd /var/lib/moved; ls /var/lib/moved; mv /var/lib/moved /var/lib/etcd")).toBe("member\n");
+    const ends = async (): Promise<number> => Number(await lab.type("journalctl -u etcd | grep -c 'received signal; shutting down'"));
+    const before = await ends();
+    await lab.type("systemctl stop etcd");
+    await lab.becomes("m1", "stopped");
+    expect(await ends()).toBe(before + 1);
+  });
+
+  it("finds a database again that was moved aside when its member died", async () => {
+    const database = join(lab.folder, "hosts/m1/var/lib/etcd/member/snap/db");
+    renameSync(database, `${database}.replaced`);
+    expect(await lab.type("systemctl start etcd; etcdctl get /color --consistency=s")).toContain("blue");
+  });
+
+  it.each([
+    ["links", "mkdir d; echo a > d/f; ln -s /root/d l; ln -s f d/g; cat l/g; readlink l; find d -type l; [ -L l ] && echo l/*", "a\n/root/d\nd/g\nl/f l/g\n"],
+    [
+      "names that Windows refuses",
+      'mkdir n; for f in 12:00.db \'a?\' nul z.; do echo "$f" > "n/$f"; done; cat n/*:*; echo n/*',
+      "12:00.db\nn/12:00.db n/a? n/nul n/z.\n",
+    ],
+    ["both in archives", "tar cf t.tar d n; rm -r d n; tar xf t.tar; tar tf t.tar | grep :; cat n/nul; readlink d/g", "n/12:00.db\nnul\nf\n"],
+    ["scripts", "echo 'echo ran' > s; chmod +x s; ./s", "ran\n"],
+    ["units that are enabled or masked", "systemctl mask cron &> /dev/null; systemctl is-enabled etcd; systemctl is-enabled cron", "enabled\nmasked\n"],
+  ])("has %s", async (_, line, says) => {
+    expect(await lab.type(line)).toBe(says);
+  });
+
+  it("saves, opens, copies and deletes another lab, with its links and names", async () => {
+    const shape = { voters: 0, learners: 0, spare: 1, tls: false, auth: false, flags: "3.6", flavour: "systemd", kubernetes: false } as const;
+    const { id } = await lab.ask("labs.create", { name: "small", shape });
+    await laptop.run("quorum-lab", "sh", "--lab", id, "-c", "echo kept > 12:00; ln -s 12:00 latest");
+    const { path } = await lab.ask("labs.save", { id, stopFirst: false });
+    await lab.ask("labs.delete", { id, confirm: "small" });
+    const opened = await lab.ask("labs.import", { path, name: "again" });
+    const copy = await lab.ask("labs.clone", { id: opened.id, name: "copy", stopFirst: false });
+    expect(await laptop.run("quorum-lab", "sh", "--lab", copy.id, "-c", "readlink latest; cat latest")).toBe("12:00\nkept\n");
+  });
+
+  it("keeps others out while it is open", async () => {
+    await expect(laptop.run("quorum-lab", "sh", "--lab", "tour", "-c", "true")).rejects.toThrow(/is open in process \d+/);
+    expect(await lab.type("timeout 1 etcdutl defrag --data-dir /var/lib/etcd; echo $?")).toMatch(/^124$/m);
+  });
+
+  it("opens after a crash, though another process has the number in its lock", async () => {
+    await lab.kill();
+    const lock = join(lab.folder, "lab.lock");
+    writeFileSync(lock, readFileSync(lock, "utf8").replace(/^\d+/, String(process.pid)));
+    expect(await laptop.run("quorum-lab", "sh", "--lab", "tour", "-c", "etcdctl get /color --command-timeout=60s")).toBe("/color\nblue\n");
+  });
+});
