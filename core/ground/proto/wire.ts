@@ -207,11 +207,11 @@ export class Reader {
       if (position >= end) throw new WireError(CUT, position);
       const byte = buffer[position++]!;
       const bits = byte & 127;
-      if (shift < 28) low += bits * 2 ** shift;
+      if (shift < 28) low |= bits << shift;
       else if (shift === 28) {
-        low += (bits & 15) * 2 ** 28;
-        high += bits >>> 4;
-      } else high += bits * 2 ** (shift - 32);
+        low |= bits << 28;
+        high |= bits >>> 4;
+      } else high |= bits << (shift - 32);
       if (byte < 128) {
         this.position = position;
         halves[LOW] = low;
