@@ -14,73 +14,21 @@ const LENGTHS = [
   27, 27, 26,
 ] as const;
 const EOS = 256;
+const SHORTEST = 5;
+const LONGEST = 30;
 
-interface Code {
-  /** codes by symbol */
-  readonly codes: Uint32Array;
-  /**
-   * The decoder: states are inner nodes of the tree, steps are half bytes. A step's entry is next state << 16, or'ed with
-   * SYMBOL and the symbol where one ends in these four bits (never two: the shortest code has five), or -1 for EOS.
-   */
-  readonly steps: Int32Array;
-  /** 1 for states in which a string may end: less than eight ones since the last symbol */
-  readonly mayEnd: Uint8Array;
-}
+// No table of the decoder's states: making one cost the first request of a process 10 ms.
+/** by symbol */
+const codes = new Uint32Array(EOS + 1);
+/** by length: its symbols from the highest code down, and how many strings of so many bits are left above them to begin longer codes */
+const symbols = Array.from({ length: LONGEST + 1 }, (): number[] => []);
+const longer = new Int32Array(LONGEST + 1);
 
-const SYMBOL = 0x100;
-
-let built: Code | undefined;
-
-/** Made when it is first needed: many short-lived programs never see a Huffman string. */
-function code(): Code {
-  return (built ??= build());
-}
-
-function build(): Code {
-  const codes = new Uint32Array(257);
-  const order = LENGTHS.map((_length, symbol) => symbol).sort((a, b) => LENGTHS[a]! - LENGTHS[b]! || a - b);
-  order.push(EOS);
-  // children of inner nodes: >= 0 an inner node, < 0 the symbol -(child + 1)
-  const left: number[] = [0];
-  const right: number[] = [0];
-  const ones: number[] = [0];
-  let next = 0;
-  let previous = 5;
-  for (const symbol of order) {
-    const length = symbol === EOS ? 30 : LENGTHS[symbol]!;
-    next *= 2 ** (length - previous);
-    previous = length;
-    codes[symbol] = next;
-    let node = 0;
-    for (let bit = length - 1; bit > 0; bit--) {
-      const side = Math.floor(next / 2 ** bit) % 2 === 1 ? right : left;
-      if (side[node] === 0) {
-        ones.push(side === right && ones[node]! >= 0 ? ones[node]! + 1 : -1);
-        left.push(0);
-        right.push(0);
-        side[node] = left.length - 1;
-      }
-      node = side[node]!;
-    }
-    (next % 2 === 1 ? right : left)[node] = -(symbol + 1);
-    next++;
-  }
-  const steps = new Int32Array(left.length * 16);
-  for (let state = 0; state < left.length; state++)
-    for (let nibble = 0; nibble < 16; nibble++) {
-      let node = state;
-      let symbol = -1;
-      for (let bit = 3; bit >= 0 && node >= 0; bit--) {
-        const child = ((nibble >> bit) & 1) === 1 ? right[node]! : left[node]!;
-        if (child >= 0) node = child;
-        else {
-          symbol = -(child + 1);
-          node = symbol === EOS ? -1 : 0;
-        }
-      }
-      steps[state * 16 + nibble] = node < 0 ? -1 : (node << 16) | (symbol >= 0 ? SYMBOL | symbol : 0);
-    }
-  return { codes, steps, mayEnd: Uint8Array.from(ones, (count) => (count >= 0 && count < 8 ? 1 : 0)) };
+for (let symbol = 0; symbol <= EOS; symbol++) symbols[LENGTHS[symbol] ?? LONGEST]!.push(symbol);
+for (let length = SHORTEST, next = 0; length <= LONGEST; length++, next *= 2) {
+  for (const symbol of symbols[length]!) codes[symbol] = next++;
+  symbols[length]!.reverse();
+  longer[length] = 2 ** length - next;
 }
 
 /** Most bytes that `length` coded bytes stand for. */
@@ -93,20 +41,29 @@ export function decodedBytesMax(length: number): number {
  * is no Huffman string (EOS inside, or padding that is no prefix of EOS or longer than seven bits).
  */
 export function decodeHuffman(from: Uint8Array, start: number, end: number, to: Uint8Array): number {
-  const { steps, mayEnd } = code();
-  let state = 0;
-  let length = 0;
+  // inverted: long codes begin with ones, so that what is held stays a small number
+  let held = 0;
+  let bits = 0;
+  let length = SHORTEST;
+  let written = 0;
   for (let position = start; position < end; position++) {
-    const byte = from[position]!;
-    let step = steps[(state << 4) | (byte >> 4)]!;
-    if (step < 0) return -1;
-    if ((step & SYMBOL) !== 0) to[length++] = step & 0xff;
-    step = steps[((step >> 16) << 4) | (byte & 15)]!;
-    if (step < 0) return -1;
-    if ((step & SYMBOL) !== 0) to[length++] = step & 0xff;
-    state = step >> 16;
+    held = (held << 8) | (from[position]! ^ 0xff);
+    bits += 8;
+    while (length <= bits) {
+      const rank = (held >> (bits - length)) - longer[length]!;
+      if (rank < 0) {
+        length++;
+        continue;
+      }
+      const symbol = symbols[length]![rank]!;
+      if (symbol === EOS) return -1;
+      to[written++] = symbol;
+      bits -= length;
+      held &= (1 << bits) - 1;
+      length = SHORTEST;
+    }
   }
-  return mayEnd[state] === 1 ? length : -1;
+  return bits < 8 && held === 0 ? written : -1;
 }
 
 /** Bytes that a string of Latin-1 characters takes when coded. */
@@ -118,7 +75,6 @@ export function huffmanBytes(text: string): number {
 
 /** Writes the coded string at `position`; the position after it. */
 export function encodeHuffman(text: string, to: Uint8Array, position: number): number {
-  const { codes } = code();
   let held = 0;
   let bits = 0;
   for (let index = 0; index < text.length; index++) {
