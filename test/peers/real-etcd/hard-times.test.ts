@@ -73,7 +73,8 @@ async function withoutQuorum(cluster: ClusterProcesses, real: string | false): P
 }
 
 async function stopping(cluster: ClusterProcesses, real: string | false): Promise<void> {
-  await cluster.startNew([real, real], FLAGS);
+  // with the usual timeouts: an election on a busy machine would lose a put
+  await cluster.startNew([real, real]);
   const [one, other] = cluster.members;
   const watch = async (leavesOnGoaway: boolean): Promise<() => Promise<pb.WatchResponse>> => {
     const stream = new Client(connect(one!.clientUrl, { leavesOnGoaway })).watch();
@@ -83,11 +84,18 @@ async function stopping(cluster: ClusterProcesses, real: string | false): Promis
     return async () => (await responses.next()).value as pb.WatchResponse;
   };
   const [staying, leaving] = [await watch(false), await watch(true)];
+  const overHttp = await fetch(`${one!.clientUrl}/v3/watch`, { method: "POST", body: JSON.stringify({ create_request: { key: key.toString("base64") } }) });
   const stopped = one!.stop("SIGTERM");
-  await expect(leaving()).rejects.toMatchObject({ code: Code.Unavailable });
-  await expect(fetch(`${one!.clientUrl}/version`)).rejects.toThrow("fetch failed");
+  await expect.poll(() => outcome(page(`${one!.clientUrl}/version`))).toContain("fetch failed");
   await other!.puts([["a", "late"]]);
   expect((await staying()).events[0]!.kv!.value.toString()).toBe("late");
+  let heard = "";
+  for await (const text of overHttp.body!.pipeThrough(new TextDecoderStream())) if ((heard += text).includes(btoa("late"))) break;
+  expect(heard).toContain(btoa("late"));
+  // etcd says GOAWAY only when its HTTP is done
+  await expect(leaving().then(leaving)).rejects.toMatchObject({ code: Code.Unavailable });
+  await other!.puts([["a", "later"]]);
+  expect((await staying()).events[0]!.kv!.value.toString()).toBe("later");
   await expect(staying()).rejects.toMatchObject({ code: Code.Unavailable });
   expect(await stopped).toEqual({ code: null, signal: "SIGTERM" });
 }
