@@ -108,6 +108,6 @@ function write(tree: HostTree, name: string, text: string, mode = 0o644): void {
   if (existsSync(path)) return;
   mkdirSync(dirname(path), { recursive: true });
   replaceFile(path, text, mode);
-  // whatever this machine's umask is
+  // Windows keeps no modes itself
   chmodSync(path, mode);
 }

@@ -15,7 +15,7 @@ import { storedPath } from "../../ground/platform/node/file-names.ts";
 import { lockFileNow } from "../../ground/platform/node/file-lock.ts";
 import { laterFormat } from "../contract/later-format.ts";
 import type { LabFile } from "./lab-file.ts";
-import { type TreeEntry, walkLab } from "./copy-tree.ts";
+import { makeFolder, type TreeEntry, walkLab } from "./copy-tree.ts";
 import { ArchiveError, readTar, type TarEntry, writeTar } from "../../hosts/shell/tar-archive.ts";
 
 export { ArchiveError };
@@ -216,7 +216,7 @@ async function unpack(entries: Entries, manifest: Manifest, folder: string): Pro
       (listed.kind !== "link" || head.target === listed.target);
     if (!same) throw new ArchiveError(`${listed.path}: the archive is not as its manifest says`);
     const to = storedPath(folder, listed.path);
-    if (listed.kind === "folder") await mkdir(to, { mode: (listed.mode & 0o777) | 0o700 });
+    if (listed.kind === "folder") await makeFolder(to, listed.mode);
     else if (listed.kind === "link") links.push(listed);
     else await unpackFile(data, listed, to);
   }
@@ -226,8 +226,9 @@ async function unpack(entries: Entries, manifest: Manifest, folder: string): Pro
 
 async function unpackFile(data: AsyncIterable<Buffer>, listed: ListedEntry, to: string): Promise<void> {
   const hash = createHash("sha256");
-  const file = await open(to, "wx", (listed.mode & 0o777) | 0o600);
+  const file = await open(to, "wx", 0o600);
   try {
+    await file.chmod((listed.mode & 0o755) | 0o600);
     for await (const part of data) {
       hash.update(part);
       await file.writeFile(part);

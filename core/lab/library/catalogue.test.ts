@@ -7,11 +7,15 @@ import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import * as host from "../../ground/platform/rights/fs.ts";
 import { LAB_TEMPLATES, type LabShape, nameProblem, settledShape, shapeProblem } from "../contract/labs.ts";
 import { lockLab, readLabFile, writeLabFile } from "./lab-file.ts";
 import { LabCatalogue } from "./catalogue.ts";
 import { readTar, type TarEntry, writeTar } from "../../hosts/shell/tar-archive.ts";
+import { HostTree } from "../../hosts/files/host-tree.ts";
+import { openOwners } from "../../hosts/files/host-owners.ts";
+import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 
 const shape: LabShape = LAB_TEMPLATES[0]!.shape;
 let base: string;
@@ -229,6 +233,30 @@ describe("a saved lab", () => {
     expect(readFileSync(join(root, "root", `${"long-".repeat(30)}name é`), "utf8")).toBe("long");
     expect(readlinkSync(join(root, "root/data"))).toBe("../var/lib/etcd");
     expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
+  });
+
+  it("keeps owners and modes, also of a copy and under a strict umask", async () => {
+    const onHost = <T>(id: string, work: (folder: string) => T): T => {
+      const tree = new HostTree(join(catalogue.folderOf(id), "hosts/m1"));
+      const owners = openOwners(tree, join(catalogue.folderOf(id), "owners/m1.jsonl"));
+      onTestFinished(() => owners.close());
+      return work(tree.real("/srv"));
+    };
+    const umask = process.umask(0o077);
+    onTestFinished(() => void process.umask(umask));
+    const id = furnished("owned");
+    onHost(id, (folder) => {
+      host.mkdirSync(folder);
+      host.writeFileSync(join(folder, "f"), "");
+      host.chownSync(join(folder, "f"), 998, 7);
+      replaceFile(join(folder, "f"), "new addresses");
+    });
+    const { path } = await catalogue.save(await catalogue.clone(id, "copy"));
+    const found = onHost((await catalogue.import(path, "")).id, (folder) => [host.statSync(folder), host.statSync(join(folder, "f"))]);
+    expect(found).toMatchObject([
+      { uid: 0, mode: 0o40755 },
+      { uid: 998, gid: 7, mode: 0o100644 },
+    ]);
   });
 
   /** Entries of a good archive, changed, and packed again. */

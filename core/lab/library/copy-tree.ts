@@ -1,6 +1,6 @@
 /** A lab's folder as a list of what is in it, its size on the disk, and a copy of it. Links are never followed. */
 import { constants } from "node:fs";
-import { copyFile, lstat, mkdir, readdir } from "node:fs/promises";
+import { chmod, copyFile, lstat, mkdir, readdir } from "node:fs/promises";
 import { join, posix, relative, sep } from "node:path";
 import { lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
 import { shownName, storedPath } from "../../ground/platform/node/file-names.ts";
@@ -91,11 +91,17 @@ function isGone(error: unknown): boolean {
   return code === "ENOENT" || code === "ENOTDIR";
 }
 
+/** With its mode, whatever this machine's umask is: a host's users have to get in as before. */
+export async function makeFolder(path: string, mode: number): Promise<void> {
+  await mkdir(path, { mode: 0o700 });
+  await chmod(path, (mode & 0o755) | 0o700);
+}
+
 /** @param target an empty folder. Where the file system can, files share their blocks until one of them is written. */
 export async function copyLab(source: string, target: string): Promise<void> {
   for await (const entry of walkLab(source)) {
     const to = storedPath(target, entry.path);
-    if (entry.kind === "folder") await mkdir(to, { mode: entry.mode | 0o700 });
+    if (entry.kind === "folder") await makeFolder(to, entry.mode);
     else if (entry.kind === "file") await copyFile(storedPath(source, entry.path), to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
     else symlinkSync(entry.target, to);
   }

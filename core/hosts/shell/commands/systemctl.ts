@@ -194,7 +194,7 @@ template units). This means they are not meant to be enabled or disabled using s
 `;
 
 /** SIGKILL for 9, KILL and SIGKILL alike. */
-export function signalName(given: string): NodeJS.Signals {
+function signalName(given: string): NodeJS.Signals {
   return `SIG${signalOf(given) ?? given}` as NodeJS.Signals;
 }
 

@@ -22,7 +22,17 @@ export async function entryOf(call: Tool, name: string, path: string, follows: b
   const info = await (follows ? fileSystem.stat(path).catch(() => fileSystem.lstat(path)) : fileSystem.lstat(path)).catch(() => undefined);
   if (info === undefined) return undefined;
   const target = info.isSymbolicLink ? await fileSystem.readlink(path) : "";
-  return { name, path, info, stats: (info.isSymbolicLink ? ownStat : statOf)(call.io, path), target };
+  let stats: Stats | undefined;
+  return {
+    name,
+    path,
+    info,
+    target,
+    // a list of names does without
+    get stats() {
+      return (stats ??= (info.isSymbolicLink ? ownStat : statOf)(call.io, path));
+    },
+  };
 }
 
 const byName = (a: Entry, b: Entry): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
