@@ -37,7 +37,7 @@ interface Known {
   readonly file: FoundFile;
   readonly path: string;
   /** the database of the member that ran when the trees were searched */
-  readonly ofMember: boolean;
+  ofMember: boolean;
   reading: SnapshotReading | "checking" | undefined;
 }
 
@@ -87,6 +87,8 @@ export class Snapshots {
 
   /** Reads one now, also what is read only when asked. @throws CommandError */
   async inspect(side: SnapshotSide): Promise<{ snapshot: SnapshotView }> {
+    // a search that is under way may have passed the place before the file was there
+    await this.searching;
     await this.search();
     const known = this.find(side);
     known.reading = "checking";
@@ -197,7 +199,9 @@ export class Snapshots {
       for (const file of await this.finder.find(host.files.root)) {
         const ofMember = file.kind === "database" && folder !== undefined && isBelow(folder, file.real) && !file.real.endsWith(".snap.db");
         const before = this.known.find((one) => one.file.real === file.real && one.file.bytes === file.bytes && one.file.at === file.at);
-        found.push({ host, file, path: shownPath(host, file.real), ofMember, reading: before?.reading });
+        // the same object: a reading that is under way leaves its result there
+        if (before !== undefined) before.ofMember = ofMember;
+        found.push(before ?? { host, file, path: shownPath(host, file.real), ofMember, reading: undefined });
       }
     }
     if (this.closed) return;
