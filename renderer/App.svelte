@@ -11,14 +11,14 @@
   import TimeStrip from "./frame/TimeStrip.svelte";
   import TopBar from "./frame/TopBar.svelte";
   import { takeKey } from "./keys.ts";
-  import { dialogPart, drillPart, fetchTheRest, viewParts } from "./later.ts";
+  import { dialogPart, drillPart, fetchTheRest, viewParts, welcomePart } from "./later.ts";
   import Palette from "./overlay/Palette.svelte";
   import Later from "./parts/Later.svelte";
   import Splitter from "./parts/Splitter.svelte";
   import MenuLayer from "./parts/MenuLayer.svelte";
   import DropRecording from "./rewind/DropRecording.svelte";
   import NotThen from "./rewind/NotThen.svelte";
-  import { drills, lab, preferences, rewind, screen, terminals, watching } from "./state/app.ts";
+  import { drills, lab, preferences, rewind, screen, terminals, watching, welcome } from "./state/app.ts";
   import { text } from "./text/index.ts";
   import ClusterView from "./views/cluster/ClusterView.svelte";
 
@@ -34,15 +34,18 @@
   const bare = $derived(alone !== null || screen.presenting);
   /** beside the view, unless that is the debrief itself */
   const drillPane = $derived(!drills.shown || alone !== null || (view === "drills" && drills.drill?.phase === "over") ? "hidden" : preferences.get("drillSide"));
-  /** beside a drill a narrow window has room for what is selected, and for what happened only when it is wide */
-  const tight = $derived(drillPane !== "hidden" && width < 1200);
+  /** the first page and its tours stand where a drill does; an audience is shown a tour, and not the offers */
+  const guiding = $derived(alone === null && welcome.shown !== "nothing" && (!screen.presenting || welcome.shown === "tour" || welcome.asked > 0));
+  const taskPane = $derived(guiding ? "left" : drillPane);
+  /** beside these a narrow window has room for what is selected, and for what happened only when it is wide */
+  const tight = $derived(taskPane !== "hidden" && width < (guiding ? 1500 : 1200));
   const brief = $derived(bare || tight || preferences.get("inspector") === "hidden");
   const inspector = $derived(brief ? (screen.selection === null ? "hidden" : preferences.get("inspector") === "left" ? "left" : "right") : preferences.get("inspector"));
   const panes = $derived(
     arrange(
       {
         inspector,
-        drill: drillPane,
+        drill: taskPane,
         drillWidth: preferences.get("drillWidth"),
         dock: alone !== null ? "none" : preferences.get("dockSide"),
         dockOpen: preferences.get("dockOpen"),
@@ -140,10 +143,10 @@
       {#if untold}<NotThen name={text.views[view]} />{:else if view === "cluster"}<ClusterView />{:else}<Later load={viewParts[view]} />{/if}
     </main>
     {/if}
-    {#if drillPane !== "hidden"}
-      <section class="drill {drillPane}" data-pane="drill" aria-label={text.side.drill} class:stale>
-        <Splitter label={text.side.resizeDrill} axis="x" value={panes.drill} min={DRILL_MIN} max={panes.drillMax} edge={drillPane === "left" ? "end" : "start"} onchange={(value) => preferences.set("drillWidth", value)} />
-        <Later load={drillPart} />
+    {#if taskPane !== "hidden"}
+      <section class="drill {taskPane}" data-pane="drill" aria-label={guiding ? text.actions.welcome : text.side.drill} class:stale>
+        <Splitter label={guiding ? text.side.resizeWelcome : text.side.resizeDrill} axis="x" value={panes.drill} min={DRILL_MIN} max={panes.drillMax} edge={taskPane === "left" ? "end" : "start"} onchange={(value) => preferences.set("drillWidth", value)} />
+        <Later load={guiding ? welcomePart : drillPart} />
       </section>
     {/if}
     {#if inspector !== "hidden"}<Inspector {stale} size={panes.side} max={panes.sideMax} edge={inspector === "left" ? "end" : "start"} {brief} />{/if}

@@ -14,6 +14,7 @@ import { type View, views } from "./views/index.ts";
 import type { Action } from "./state/screen.svelte.ts";
 import { text } from "./text/index.ts";
 import { viewActions } from "./view-actions.ts";
+import { welcomeAction } from "./welcome/action.ts";
 
 const t = text.actions;
 
@@ -357,6 +358,7 @@ export function allActions(): Action[] {
     ...drillActions(),
     ...labActions(),
     ...ownLabActions(),
+    welcomeAction(),
     { id: "settings", label: t.settings, icon: "settings", run: () => (screen.dialog = { kind: "settings" }) },
     { id: "shortcuts", label: t.shortcuts, keys: "?", icon: "keyboard", run: () => (screen.dialog = { kind: "shortcuts" }) },
   );

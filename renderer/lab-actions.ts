@@ -1,8 +1,9 @@
 /** What can be done with labs, for the menu at the lab's name and for the palette. */
-import type { LabSummary } from "../core/lab/contract/labs.ts";
+import { isPassingLab, type LabSummary } from "../core/lab/contract/labs.ts";
 import { lab, labs, screen } from "./state/app.ts";
 import type { Action, LabsPage } from "./state/screen.svelte.ts";
 import { text } from "./text/index.ts";
+import { welcomeAction } from "./welcome/action.ts";
 
 const t = text.labs;
 const SHOWN_MAX = 12;
@@ -47,7 +48,7 @@ export function labActions(): Action[] {
 export function ownLabActions(): Action[] {
   const own = lab.present?.lab;
   const id = own?.id;
-  if (own === undefined || id === undefined) return [];
+  if (own === undefined || id === undefined || isPassingLab(id)) return [];
   return (
     [
       ["clone", t.cloneOf, "copy"],
@@ -68,5 +69,5 @@ export async function openLabMenu(at: HTMLElement): Promise<void> {
   const loading = labs.load();
   if (!labs.loaded) await loading;
   const { left, bottom } = at.getBoundingClientRect();
-  screen.openMenu({ x: left, y: bottom + 2, label: t.title, actions: labActions(), returnTo: at });
+  screen.openMenu({ x: left, y: bottom + 2, label: t.title, actions: [...labActions(), welcomeAction()], returnTo: at });
 }

@@ -26,6 +26,7 @@ export const viewParts = Object.fromEntries(Object.entries(components).map(([pat
 
 /** beside whatever view is open while a drill is */
 export const drillPart: Load = part(() => import("./views/drills/DrillPane.svelte"));
+export const welcomePart: Load = part(() => import("./welcome/WelcomePane.svelte"));
 export const dialogPart: Load = part(() => import("./overlay/Dialogs.svelte"));
 export const detailsPart: Load = part(() => import("./inspect/Details.svelte"));
 
@@ -34,7 +35,7 @@ const QUIET_MS = 3000;
 
 /** Fetches the rest one by one. A part that does not come says so where it is opened. */
 export function fetchTheRest(): void {
-  setTimeout(() => void inTurn([detailsPart, dialogPart, drillPart, ...Object.values(viewParts)]), QUIET_MS);
+  setTimeout(() => void inTurn([detailsPart, dialogPart, drillPart, ...Object.values(viewParts), welcomePart]), QUIET_MS);
 }
 
 async function inTurn(parts: readonly Load[]): Promise<void> {

@@ -16,6 +16,7 @@ import type { Lookouts } from "./observed/lookouts.ts";
 import type { Observation } from "./observed/observation.ts";
 import type { PastKeys } from "./recording/past-keys.ts";
 import type { Registry } from "./registry/registry.ts";
+import { receivePart } from "./snapshots/receive-file.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
 
 /** What commands are carried out on: the parts of a lab that they ask. */
@@ -72,6 +73,7 @@ const handlers: Handlers = {
   "snapshots.list": (lab) => lab.snapshots.list(),
   "snapshots.inspect": (lab, side) => lab.snapshots.inspect(side),
   "snapshots.save": (lab, side) => lab.snapshots.save(side),
+  "snapshots.receive": async (lab, part) => done(await receivePart(lab.machine(part.host).files, part)),
   "snapshots.restore": (lab, side) => lab.snapshots.restore(side),
   "snapshots.diff": (lab, { from, to }) => lab.snapshots.diff(from, to),
   "snapshots.rows": (lab, args) => lab.snapshots.rows(args),

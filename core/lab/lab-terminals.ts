@@ -1,7 +1,8 @@
 /** The terminals of a lab's windows: shell sessions by id, and the newest output of each for a window that comes back. */
 import { History } from "../hosts/shell/editor/history.ts";
 import { TerminalSession } from "../hosts/shell/terminal-session.ts";
-import type { ShellHost, ShellWorld } from "../hosts/shell/world.ts";
+import type { LabHostMachine } from "../hosts/lab-host.ts";
+import type { ShellWorld } from "../hosts/shell/world.ts";
 import type { ChangeFeed } from "./observed/change-feed.ts";
 import { CommandError } from "./contract/host.ts";
 import { TERMINAL_REPLAY_BYTES } from "./contract/protocol.ts";
@@ -14,6 +15,17 @@ interface OpenTerminal {
   replay: string;
 }
 
+/** One line with what works on this host, faint but for the commands; short enough for the narrow terminal beside a drill. */
+function greeting(host: LabHostMachine): string {
+  const faint = (words: string): string => `\x1b[90m${words}\x1b[0m`;
+  return `${faint("Try ")}${firstLines(host).join(faint(", "))}${faint(" or ")}help${faint(".")}\r\n`;
+}
+
+function firstLines(host: LabHostMachine): readonly string[] {
+  if (host.view().spare === true) return ["ls"];
+  return host.kubeadm === undefined ? ["etcdctl put hello world", "etcdctl member list"] : ["kubectl get pods -A", "crictl ps"];
+}
+
 export class LabTerminals {
   private readonly open = new Map<string, OpenTerminal>();
   private readonly history = new History();
@@ -24,24 +36,26 @@ export class LabTerminals {
     private readonly feed: ChangeFeed,
   ) {}
 
-  openOn(host: ShellHost, columns: number, rows: number): string {
+  openOn(host: LabHostMachine, columns: number, rows: number): string {
     if (this.open.size >= TERMINALS_MAX) throw new CommandError("busy", `more than ${TERMINALS_MAX} terminals`);
     const id = `t${this.nextId++}`;
+    const onOutput = (data: string): void => {
+      terminal.replay = (terminal.replay + data).slice(-TERMINAL_REPLAY_BYTES);
+      this.feed.terminalOutput(id, data);
+    };
     const session = new TerminalSession({
       world: this.world,
       host,
       columns,
       rows,
       history: this.history,
-      onOutput: (data) => {
-        terminal.replay = (terminal.replay + data).slice(-TERMINAL_REPLAY_BYTES);
-        this.feed.terminalOutput(id, data);
-      },
+      onOutput,
       onEnd: (code) => this.ended(id, code),
     });
     const terminal: OpenTerminal = { host: host.name, session, replay: "" };
     this.open.set(id, terminal);
     this.tell();
+    onOutput(greeting(host));
     session.start();
     return id;
   }

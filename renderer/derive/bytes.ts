@@ -10,9 +10,10 @@ export function bytesOf(base64: string): Uint8Array {
   return bytes;
 }
 
-function base64Of(bytes: Uint8Array): string {
+export function base64Of(bytes: Uint8Array): string {
   let binary = "";
-  for (let at = 0; at < bytes.length; at += 8192) binary += String.fromCharCode(...bytes.subarray(at, at + 8192));
+  // spreading takes eight times as long, and whole snapshots come through here
+  for (let at = 0; at < bytes.length; at += 8192) binary += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + 8192)) as string;
   return btoa(binary);
 }
 

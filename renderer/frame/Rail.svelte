@@ -3,7 +3,7 @@
   import { goAction } from "../actions.ts";
   import { windowAction } from "../pane-actions.ts";
   import Icon from "../parts/Icon.svelte";
-  import { preferences, screen } from "../state/app.ts";
+  import { preferences, screen, welcome } from "../state/app.ts";
   import { type View, views } from "../views/index.ts";
   import { text } from "../text/index.ts";
 
@@ -28,7 +28,8 @@
       <Icon name={view} size={18} />{text.views[view]}
     </button>
   {/each}
-  <button class="push" aria-haspopup="dialog" onclick={() => (screen.dialog = { kind: "settings" })}><Icon name="settings" size={18} />{text.rail.settings}</button>
+  <button class="push" title={text.actions.welcome} aria-expanded={welcome.shown === "page"} data-testid="welcome-open" onclick={() => (welcome.shown === "page" ? welcome.close() : welcome.open())}><Icon name="hint" size={18} />{text.rail.welcome}</button>
+  <button aria-haspopup="dialog" onclick={() => (screen.dialog = { kind: "settings" })}><Icon name="settings" size={18} />{text.rail.settings}</button>
 </nav>
 
 <style>

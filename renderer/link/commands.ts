@@ -3,7 +3,7 @@ import type { CommandName, Commands, HostFrame, HostLink } from "../../core/lab/
 import { text } from "../text/index.ts";
 
 const TIMEOUT_MS = 30_000;
-/** What copies, packs and unpacks whole labs, or waits for members to end. */
+/** What copies, packs and unpacks whole labs, reads whole files, or waits for members to end. */
 const LONG_MS = 30 * 60_000;
 const LONG: ReadonlySet<CommandName> = new Set<CommandName>([
   "labs.list",
@@ -13,6 +13,9 @@ const LONG: ReadonlySet<CommandName> = new Set<CommandName>([
   "labs.delete",
   "labs.open",
   "labs.stop",
+  "labs.beginTour",
+  "labs.endTour",
+  "snapshots.inspect",
   "drill.leave",
   "drill.again",
   "drill.check",

@@ -1,4 +1,5 @@
 /** What can be done about recordings: going back, saving, opening. */
+import { chooseFile } from "../parts/choose-file.ts";
 import { lab, rewind, screen } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
@@ -30,18 +31,11 @@ async function save(): Promise<void> {
   screen.dialog = { kind: "save-recording" };
 }
 
-/** Lets the reader choose a file. */
-function chooseFile(): void {
-  const input = document.createElement("input");
-  input.type = "file";
-  input.accept = ".qrec,.gz";
-  input.onchange = () => {
-    const file = input.files?.[0];
-    if (file !== undefined) void rewind.open(file);
-  };
-  input.click();
+async function open(): Promise<void> {
+  const file = await chooseFile(".qrec,.gz");
+  if (file !== undefined) await rewind.open(file);
 }
 
 export function rewindActions(): Action[] {
-  return [rewindAction(), saveRecordingAction(), { id: "open-recording", label: t.open, icon: "timeline", run: chooseFile }];
+  return [rewindAction(), saveRecordingAction(), { id: "open-recording", label: t.open, icon: "timeline", run: () => void open() }];
 }

@@ -13,6 +13,7 @@ import { Screen } from "./screen.svelte.ts";
 import { SnapshotsStore } from "./snapshots.svelte.ts";
 import { Terminals } from "./terminals.svelte.ts";
 import { WatchingStore } from "./watching.svelte.ts";
+import { WelcomeStore } from "./welcome.svelte.ts";
 
 export const preferences = new Preferences();
 export const screen = new Screen();
@@ -26,4 +27,5 @@ export const snapshots = new SnapshotsStore(lab);
 export const watching = new WatchingStore(lab);
 export const meters = new MeterStore(lab);
 export const terminals = new Terminals(lab, preferences, linkDesk(lab, keys, preferences, screen));
+export const welcome = new WelcomeStore(lab, preferences);
 export const rewind = new RewindStore(lab, screen);

@@ -5,31 +5,13 @@
 import type { DrillSummary, DrillView } from "../../core/lab/contract/drills.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { LabsStore } from "./labs.svelte.ts";
-import { wantLab } from "./which-lab.ts";
+import { keep, kept } from "./tab-storage.ts";
 
 /** The drill that this window began and goes to as soon as it is ready; for as long as its tab lives. */
 const BEGUN = "quorum-lab.drill";
 /** The lab that it showed before. */
 const BEFORE = "quorum-lab.before-drill";
 const RETRY_MS = 1000;
-
-function kept(name: string): string {
-  try {
-    return sessionStorage.getItem(name) ?? "";
-  } catch {
-    // storage is off: the way to the drill's lab is a button, and the way back leads to the first lab
-    return "";
-  }
-}
-
-function keep(name: string, id: string): void {
-  try {
-    if (id === "") sessionStorage.removeItem(name);
-    else sessionStorage.setItem(name, id);
-  } catch {
-    return;
-  }
-}
 
 export class DrillsStore {
   all = $state.raw<readonly DrillSummary[]>([]);
@@ -106,9 +88,7 @@ export class DrillsStore {
   /** Where the window shows the drill's lab, it shows the one before it afterwards. */
   async #move(go: () => Promise<unknown>): Promise<void> {
     if (!this.shown) return void (await go());
-    await this.#lab.leave(go);
-    wantLab(kept(BEFORE));
-    location.reload();
+    await this.#labs.move(() => go().then(() => kept(BEFORE)));
   }
 
   async #ask(): Promise<void> {

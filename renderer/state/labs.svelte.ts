@@ -43,10 +43,14 @@ export class LabsStore {
     return id;
   }
 
-  /** This window shows that lab from now on. It begins anew, so that nothing of the one that it leaves stays on the screen. */
-  async show(id: string, left: LeftLab): Promise<void> {
-    await this.#lab.leave(() => this.#lab.call("labs.open", { id, left }));
-    wantLab(id);
+  /** This window shows that lab from now on. */
+  show(id: string, left: LeftLab): Promise<void> {
+    return this.move(() => this.#lab.call("labs.open", { id, left }).then(() => id));
+  }
+
+  /** The window begins anew with the lab whose id `go` gives, so that nothing of the one that it leaves stays on the screen. */
+  async move(go: () => Promise<string>): Promise<void> {
+    await this.#lab.leave(async () => wantLab(await go()));
     location.reload();
   }
 }

@@ -25,6 +25,8 @@ interface Remembered {
   drillSide: "left" | "right" | "hidden";
   drillWidth: number;
   terminalSize: number;
+  /** the first page opens by itself: it has never been closed */
+  welcome: boolean;
 }
 
 const STORAGE_KEY = "quorum-lab.window";
@@ -46,6 +48,7 @@ const usual: Remembered = {
   drillSide: "left",
   drillWidth: 304,
   terminalSize: 12,
+  welcome: true,
 };
 
 /** What can be chosen of what is neither a number nor a name: another release may have had more, or others. */

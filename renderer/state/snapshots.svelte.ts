@@ -1,5 +1,7 @@
 /** The lab's snapshot files as it tells of them, and the comparison that is on the screen. */
 import type { DifferenceKind, DifferenceRow, SnapshotDiff, SnapshotSide, SnapshotView } from "../../core/lab/contract/snapshots.ts";
+import { PART_BYTES } from "../../core/lab/contract/snapshots.ts";
+import { base64Of } from "../derive/bytes.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { Paged } from "./paged.svelte.ts";
 
@@ -16,6 +18,8 @@ export class SnapshotsStore {
   readonly all = $derived(this.#known ?? []);
   readonly searched = $derived(this.#known !== null);
   failure = $state("");
+  /** how much of a file on its way has come, 0 to 1; null: none is */
+  received = $state<number | null>(null);
   /** members' own databases and .snap files too */
   own = $state(false);
   from = $state.raw<SnapshotSide | null>(null);
@@ -49,6 +53,22 @@ export class SnapshotsStore {
       this.failure = "";
     } catch (error) {
       this.failure = error instanceof Error ? error.message : String(error);
+    }
+  }
+
+  /** Copies a file of the user's to a host, and has it checked there. */
+  async receive(file: Blob, to: SnapshotSide): Promise<SnapshotView> {
+    try {
+      for (let offset = 0, last = false; !last; offset += PART_BYTES) {
+        const end = offset + PART_BYTES;
+        last = end >= file.size;
+        const data = base64Of(new Uint8Array(await file.slice(offset, end).arrayBuffer()));
+        await this.#lab.call("snapshots.receive", { ...to, offset, data, last });
+        this.received = last ? 1 : end / file.size;
+      }
+      return (await this.#lab.call("snapshots.inspect", to)).snapshot;
+    } finally {
+      this.received = null;
     }
   }
 

@@ -15,7 +15,7 @@ export const frameText = {
   views: viewNames,
   windowNames: { ...viewNames, terminal: "the terminals" },
   labs: labsText,
-  rail: { label: "Views", settings: "Settings" },
+  rail: { label: "Views", welcome: "Welcome", settings: "Settings" },
   sentence: {
     connecting: "Connecting to the lab.",
     connectingRest: "The members appear as soon as the first snapshot is here.",
@@ -90,6 +90,7 @@ export const frameText = {
     unavailable: (view: string) => `${view}: not recorded`,
     unavailableHint:
       "This asks the cluster, which can only tell of now. Cluster, Log, Keys, Timeline, Watchers, Snapshots, what members measured and the terminals show the past.",
+    laterHint: "This is recorded every few seconds while a window is open. Go to a later moment in the time line above.",
     noWay: "Its way was not recorded: a recording has those of the last requests before each of its moments.",
     panel: "This asks the cluster, which can only tell of now.",
     nothing: "Nothing is recorded yet.",
@@ -204,6 +205,7 @@ export const frameText = {
     filterLog: "Filter the log of a member",
     put: "Put a key...",
     theme: (name: string) => `Theme: ${name}`,
+    welcome: "Welcome page and tours",
     settings: "Settings...",
     shortcuts: "Keyboard shortcuts...",
     page: (host: string) => `Open the page of ${host}`,
@@ -291,7 +293,7 @@ export const frameText = {
     title: (name: string, lab: string) => (lab === "" ? name : `${name}, ${lab}`) + " - Quorum Lab",
     blocked: "The browser let no window open. Allow pop-ups of this address.",
   },
-  side: { resize: "Width of the inspector", drill: "Task and checks", resizeDrill: "Width of the drill's pane" },
+  side: { resize: "Width of the inspector", drill: "Task and checks", resizeWelcome: "Width of the welcome page", resizeDrill: "Width of the drill's pane" },
   banner: { away: "Not connected.", awayRest: (when: string) => `This is how it was at ${when}. Nothing here is live until the lab answers again.` },
   notices: { label: "Messages", dismiss: "Dismiss", failed: (what: string, why: string) => `${what}: ${why}` },
   errors: { disconnected: "not connected to the lab", timeout: "the lab did not answer within 30 s" },

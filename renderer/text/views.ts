@@ -57,7 +57,7 @@ export const viewsText = {
     notDrawn: (n: number) => `${count(n)} more not drawn`,
     empty: "No members",
     emptyHint: "A lab has one to nine members. Start it with three:",
-    emptyCommand: "npm start -- --members 3",
+    emptyCommand: "quorum-lab start --members 3",
     node: (host: string, what: string, term: number | null) => `${host}, ${what}${term === null ? "" : `, term ${term}`}`,
     more: (host: string) => `More for ${host}`,
     linkHint: (from: string, to: string) => `${from} to ${to}: cut, delay or lose messages`,

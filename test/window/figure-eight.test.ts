@@ -18,6 +18,8 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     beforeAll(async () => {
       window = await ProgramWindow.open(60_000, () => ["--members", "5"]);
       ({ page } = window);
+      // the mail room draws only the letters that it has room for
+      await page.getByTestId("welcome-close").click();
     });
     afterAll(() => window?.close());
     beforeEach((context) => window.pictureOnFailure(context));

@@ -32,6 +32,7 @@ try {
   const page = await browser.newPage({ viewport: SIZE, colorScheme: "dark" });
   page.setDefaultTimeout(60_000);
   await page.goto(await addressOf(lab));
+  await page.getByTestId("welcome-close").click();
   const sentence = page.getByTestId("sentence");
   await sentence.getByText("5 of 5 members serve.").waitFor();
   await type(page, "for i in 1 2 3 4 5 6; do etcdctl put /shop/carts/$i full; done; clear");

@@ -236,6 +236,10 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
         await page.keyboard.press("End");
         await sentence().getByText("leads term 3").waitFor();
         expect(await page.getByTestId("close-recording").count()).toBe(0);
+        expect(await page.getByTestId("welcome").count()).toBe(0);
+        await page.getByTestId("welcome-open").click();
+        await page.getByTestId("welcome").getByText("This window shows a recording").waitFor();
+        expect(await page.getByTestId("offer-leader").isDisabled()).toBe(true);
       } finally {
         await page.goto("about:blank");
         await served.close();

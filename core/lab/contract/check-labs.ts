@@ -7,8 +7,8 @@ const count = integer(0, 9);
 
 /** A folder's name in the library, or ~ and a number for a lab that lies elsewhere. */
 const labId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4})$/, "a lab's id");
-/** The lab of a drill can be shown, and nothing else be done with it. */
-const shownId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4}|drill~\d{1,9})$/, "a lab's id");
+/** The lab of a drill or a tour can be shown, and nothing else be done with it. */
+const shownId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4}|(?:drill|tour)~\d{1,9})$/, "a lab's id");
 
 const name: Check<string> = (value, field) => {
   const given = anyText(1000)(value, field);
@@ -49,5 +49,7 @@ export const labsChecks: { readonly [K in keyof LabsCommands]: (args: unknown) =
   "labs.save": record<Args<"labs.save">>({ id: labId, stopFirst: truth }),
   "labs.import": record<Args<"labs.import">>({ path: absolute, name: nameOrNone }),
   "labs.open": record<Args<"labs.open">>({ id: shownId, left: oneOf("runs", "stops") }),
+  "labs.beginTour": record<Args<"labs.beginTour">>({ shape }),
+  "labs.endTour": record<Args<"labs.endTour">>({}),
   "labs.stop": record<Args<"labs.stop">>({ id: labId }),
 };

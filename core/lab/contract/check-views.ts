@@ -4,7 +4,7 @@ import type { FileFaultCommands } from "./file-faults.ts";
 import { fileFaultKinds } from "./host-faults/index.ts";
 import type { MemberPageCommands } from "./member-page.ts";
 import { anyText, bad, base64, type Check, host, id, integer, key, KEY_CHARS_MAX, list, oneOf, onHost, record, text, truth } from "./shapes.ts";
-import type { SnapshotCommands, SnapshotSide } from "./snapshots.ts";
+import { PART_BYTES, type SnapshotCommands, type SnapshotSide } from "./snapshots.ts";
 import type { WatchingCommands } from "./watching.ts";
 
 type ViewCommands = SnapshotCommands & DataDirCommands & MemberPageCommands & WatchingCommands & FileFaultCommands;
@@ -40,6 +40,7 @@ export const viewChecks: { readonly [K in keyof ViewCommands]: (args: unknown) =
   "snapshots.list": record<Record<string, never>>({}),
   "snapshots.inspect": onFile,
   "snapshots.save": onFile,
+  "snapshots.receive": record<Args<"snapshots.receive">>({ host, path: absolute, offset: position, data: base64((PART_BYTES / 3) * 4, true), last: truth }),
   "snapshots.restore": onFile,
   "snapshots.diff": record<Args<"snapshots.diff">>({ from: side, to: side }),
   "snapshots.rows": record<Args<"snapshots.rows">>({ id, kinds: list(oneOf("added", "changed", "removed"), 3), from: position, limit }),

@@ -111,6 +111,14 @@ export interface LabSummary {
   readonly outside: boolean;
 }
 
+/** How the id of a tour's lab begins. */
+export const TOUR_LAB = "tour~";
+
+/** The lab of a drill or a tour, which ends with that and is in no library. */
+export function isPassingLab(id: string): boolean {
+  return /^(?:drill|tour)~/.test(id);
+}
+
 /** What becomes of the lab that a window leaves. */
 export type LeftLab = "runs" | "stops";
 
@@ -128,5 +136,8 @@ export interface LabsCommands {
   "labs.import": { args: { path: string; name: string }; reply: { id: string; name: string } };
   /** This window shows that lab from now on; it is started where it does not run. A snapshot of it comes before the answer. */
   "labs.open": { args: { id: string; left: LeftLab }; reply: null };
+  /** Starts a lab for a tour, in place of the last one. It is deleted when the last window goes from it to another, or with `labs.endTour`. */
+  "labs.beginTour": { args: { shape: LabShape }; reply: { id: string } };
+  "labs.endTour": { args: Record<string, never>; reply: null };
   "labs.stop": { args: { id: string }; reply: null };
 }

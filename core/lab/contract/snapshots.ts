@@ -46,6 +46,16 @@ export interface SnapshotSide {
   readonly path: string;
 }
 
+/** A piece of a file on its way from a window to a host. */
+export interface SnapshotPart extends SnapshotSide {
+  readonly offset: number;
+  /** base64, of at most PART_BYTES */
+  readonly data: string;
+  readonly last: boolean;
+}
+
+export const PART_BYTES = 768 * 1024;
+
 export type DifferenceKind = "added" | "changed" | "removed";
 
 /** A comparison that was made and is kept for a while. Counts are of all, `rows` of those that can be asked for. */
@@ -89,6 +99,8 @@ export interface SnapshotCommands {
   "snapshots.inspect": { args: SnapshotSide; reply: { snapshot: SnapshotView } };
   /** As `etcdctl snapshot save PATH` on that host. */
   "snapshots.save": { args: SnapshotSide; reply: { output: string } };
+  /** Copies a file of the user's to that host, part after part. */
+  "snapshots.receive": { args: SnapshotPart; reply: null };
   /** The command line that restores this host's member from it, for the terminal. */
   "snapshots.restore": { args: SnapshotSide; reply: { command: string } };
   "snapshots.diff": { args: { from: SnapshotSide; to: SnapshotSide }; reply: { diff: SnapshotDiff } };

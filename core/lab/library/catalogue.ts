@@ -99,10 +99,14 @@ export class LabCatalogue {
     const problem = nameProblem(name) || shapeProblem(shape);
     if (problem !== "") throw failed(problem);
     this.checkFree(name);
-    return this.put(name, (folder) => {
-      const now = this.options.now();
-      writeLabFile(folder, { version: 1, name, createdAt: now, original: [], addresses: [], shape, founded: false });
-    });
+    return this.put(name, (folder) => this.describe(folder, name, shape));
+  }
+
+  /** The folder of a new lab that is in no list. Whoever opens it deletes it; after a program that was killed, `sweep` does. */
+  unlisted(name: string, shape: LabShape): string {
+    const folder = this.draft();
+    this.describe(folder, name, shape);
+    return folder;
   }
 
   /**
@@ -220,6 +224,10 @@ export class LabCatalogue {
     }
   }
 
+  private describe(folder: string, name: string, shape: LabShape): void {
+    writeLabFile(folder, { version: 1, name, createdAt: this.options.now(), original: [], addresses: [], shape, founded: false });
+  }
+
   private ids(): string[] {
     const names = readdirSync(this.folder).filter((name) => ID.test(name) && isFolder(join(this.folder, name)) && hasLab(join(this.folder, name)));
     return names.sort();
@@ -335,7 +343,8 @@ export class LabCatalogue {
   async sweep(): Promise<void> {
     for (const name of readdirSync(this.folder)) {
       const folder = join(this.folder, name);
-      const isLeft = PASSING.test(name) && (isAbandoned(folder, name.startsWith(".gone-")) || isOld(folder, this.options.now()));
+      const isLeft =
+        PASSING.test(name) && (isAbandoned(folder, name.startsWith(".gone-")) || (isOld(folder, this.options.now()) && !(isFolder(folder) && isOpen(folder))));
       // what cannot be removed is no reason not to begin
       if (isLeft) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
     }

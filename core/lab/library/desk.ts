@@ -3,13 +3,14 @@
  * shows one. What a window leaves goes on running or is stopped, as its user said; a lab ends with its process at the latest.
  */
 import { CommandError, type LabHosts, type WindowHost } from "../contract/host.ts";
-import type { LabsCommands, LabSummary } from "../contract/labs.ts";
+import { isPassingLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../contract/labs.ts";
 import type { Lab } from "../lab.ts";
 import type { DrillCommands } from "../contract/drills.ts";
 import { LabFolderError } from "./lab-file.ts";
 import type { LabCatalogue } from "./catalogue.ts";
 import { type DrillsHost, isDrillLab, type MakeDrillsHost } from "./drills-host.ts";
 import { type DeskCommand, LabWindow } from "./lab-window.ts";
+import { TourLab } from "./tour-lab.ts";
 
 export interface DeskOptions {
   readonly catalogue: LabCatalogue;
@@ -28,17 +29,20 @@ type Reply<K extends keyof LabsCommands> = LabsCommands[K]["reply"];
 export class LabDesk implements LabHosts {
   private readonly running = new Map<string, Lab>();
   private readonly windows = new Set<LabWindow>();
-  /** the library's lab that a window showed before that of a drill */
+  /** the library's lab that a window showed before that of a drill or a tour */
   private readonly before = new Map<LabWindow, string>();
   private drills: Promise<DrillsHost> | undefined;
   /** one after the other for each lab: what is being closed cannot be opened meanwhile */
   private readonly queues = new Map<string, Promise<unknown>>();
+  private readonly tour: TourLab;
   private closed = false;
 
   private constructor(
     private readonly options: DeskOptions,
     private home: string,
-  ) {}
+  ) {
+    this.tour = new TourLab({ ...options, vacate: (id) => this.vacate(id) });
+  }
 
   /** @param folder of the lab that windows show first. @throws LabFolderError */
   static async begin(options: DeskOptions, folder: string): Promise<LabDesk> {
@@ -71,7 +75,7 @@ export class LabDesk implements LabHosts {
     this.closed = true;
     await (await this.drills)?.close();
     await Promise.allSettled(this.queues.values());
-    await Promise.all([...this.running.values()].map((lab) => lab.close()));
+    await Promise.all([this.tour.end(), ...[...this.running.values()].map((lab) => lab.close())]);
   }
 
   private async execute(window: LabWindow, name: DeskCommand, args: unknown): Promise<unknown> {
@@ -102,6 +106,11 @@ export class LabDesk implements LabHosts {
         return this.delete(args as Args<"labs.delete">);
       case "labs.open":
         return this.open(window, args as Args<"labs.open">);
+      case "labs.beginTour":
+        if (this.closed) throw new CommandError("failed", "the program ends");
+        return { id: await this.inTurn(TOUR_LAB, () => this.tour.begin((args as Args<"labs.beginTour">).shape)) };
+      case "labs.endTour":
+        return this.endTour();
       case "labs.stop":
         return this.stop((args as Args<"labs.stop">).id);
     }
@@ -139,15 +148,11 @@ export class LabDesk implements LabHosts {
 
   private async open(window: LabWindow, { id, left }: Args<"labs.open">): Promise<null> {
     const before = window.shows;
-    if (isDrillLab(id)) {
-      const lab = await this.drillLab(id);
-      if (!isDrillLab(before)) this.before.set(window, before);
-      window.show(lab, id);
-      return null;
-    }
-    const lab = await this.inTurn(id, () => this.start(id));
-    window.show(lab, id);
-    if (left === "stops" && before !== id && !isDrillLab(before)) {
+    window.show(await this.labToShow(id), id);
+    if (isPassingLab(before)) {
+      if (before.startsWith(TOUR_LAB) && this.shownIn(before).length === 0) await this.endTour();
+    } else if (isPassingLab(id)) this.before.set(window, before);
+    else if (left === "stops" && before !== id) {
       await this.inTurn(before, async () => {
         // another window still looks at it
         if (this.shownIn(before).length > 0) return;
@@ -159,13 +164,21 @@ export class LabDesk implements LabHosts {
   }
 
   /** @throws CommandError */
+  private async labToShow(id: string): Promise<Lab> {
+    if (id.startsWith(TOUR_LAB)) return this.tour.find(id);
+    return isDrillLab(id) ? this.drillLab(id) : this.inTurn(id, () => this.start(id));
+  }
+
+  private endTour(): Promise<void> {
+    return this.inTurn(TOUR_LAB, () => this.tour.end());
+  }
+
+  /** @throws CommandError */
   private drillsHost(): Promise<DrillsHost> {
     const { drills, catalogue } = this.options;
     if (drills === undefined || this.closed) throw new CommandError("no-drills", "there are no drills here");
     this.drills ??= drills({
-      vacate: (id) => {
-        for (const window of this.shownIn(id)) this.leaveDrill(window);
-      },
+      vacate: (id) => this.vacate(id),
       takenBlocks: () => catalogue.otherBlocks("drill"),
     });
     return this.drills;
@@ -178,7 +191,11 @@ export class LabDesk implements LabHosts {
     return lab;
   }
 
-  private leaveDrill(window: LabWindow): void {
+  private vacate(id: string): void {
+    for (const window of this.shownIn(id)) this.leadBack(window);
+  }
+
+  private leadBack(window: LabWindow): void {
     const before = this.before.get(window) ?? this.home;
     this.before.delete(window);
     const known = this.running.get(before);

@@ -20,7 +20,7 @@
   <div class="list">
     <button class="btn quiet all" aria-pressed={kubernetes.everybody} title={t.heartbeats} onclick={() => (kubernetes.everybody = !kubernetes.everybody)}>{t.controllersToo}</button>
     {#if kubernetes.commands.length === 0}
-      <Empty title={runs ? t.noCommands : t.noCommandsDeaf} hint={runs ? t.commandsHint : ""} command={runs ? t.kubectlCommand : t.noneCommand} />
+      <Empty title={runs ? t.noCommands : t.noCommandsDeaf} hint={runs ? t.commandsHint : t.noCommandsDeafHint} command={runs ? t.kubectlCommand : t.noneCommand} />
     {:else}
       <VirtualList items={kubernetes.commands} keyOf={(one) => one.id} label={t.commands} rowHeight={46} selected={kubernetes.commandShown?.id ?? null} anchorTop testid="command-list" onchoose={(one) => (kubernetes.command = one.id === kubernetes.commands[0]?.id ? "" : one.id)}>
         {#snippet row(one)}

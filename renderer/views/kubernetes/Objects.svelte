@@ -34,7 +34,7 @@
     {:else if kubernetes.resource === ""}
       {#if kubernetes.status !== "failed"}<Empty title={t.chooseResource} hint={t.chooseResourceHint} />{/if}
     {:else if kubernetes.shown.length === 0}
-      <Empty title={kubernetes.filter === "" ? t.noObjects : t.nothing(kubernetes.filter)} />
+      <Empty title={kubernetes.filter === "" ? t.noObjects : t.nothing(kubernetes.filter)} hint={kubernetes.filter === "" ? t.noObjectsHint : ""} />
     {:else}
       <div class="head micro faint" aria-hidden="true">
         <span class="name">{t.columns.name}</span>{#if namespaced}<span class="ns">{t.columns.namespace}</span>{/if}<span class="age">{t.columns.age}</span><span class="rv">{t.columns.version}</span><span class="size">{t.columns.size}</span><span class="key">{t.columns.key}</span>

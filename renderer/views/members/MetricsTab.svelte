@@ -38,7 +38,7 @@
 </script>
 
 {#if past !== null && samples.length === 0}
-  <Empty title={t.chartNone} />
+  <Empty title={t.chartNone} hint={text.rewind.laterHint} />
 {:else if past === null && meters.status === "failed"}
   <Empty title={t.failed} hint={meters.failure}><button class="btn" onclick={() => void meters.show(host)}>{t.again}</button></Empty>
 {:else if past === null && (meters.status === "loading" || meters.host !== host)}

@@ -34,7 +34,7 @@
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
   {:else if !snapshots.searched}
-    {#if lab.past !== null}<Empty title={t.notRecorded} />{:else if snapshots.failure === ""}<Reading title={t.searching} />{/if}
+    {#if lab.past !== null}<Empty title={t.notRecorded} hint={text.rewind.laterHint} />{:else if snapshots.failure === ""}<Reading title={t.searching} />{/if}
   {:else if snapshots.shown.length === 0}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
   {:else}

@@ -1,0 +1,72 @@
+<!-- The step that is due: it arranges the window, says what to see and do, and waits until that has happened. -->
+<script lang="ts">
+  import { onMount } from "svelte";
+  import { offlineOr } from "../act.ts";
+  import { lab, preferences, screen, terminals } from "../state/app.ts";
+  import { welcomeText as t } from "../text/welcome.ts";
+  import { Attempt } from "./attempt.svelte.ts";
+  import { awaitStep } from "./await-step.ts";
+  import Pointer from "./Pointer.svelte";
+  import type { Step } from "./tour.ts";
+
+  interface Props {
+    readonly step: Step;
+    readonly number: number;
+    /** what its button says where there is nothing to do */
+    readonly onward: string;
+    readonly onnext: () => void;
+  }
+  const { step, number, onward, onnext }: Props = $props();
+  /** Ctrl-E and Ctrl-U: what was half typed makes room */
+  const CLEAR_LINE = "\x05\x15";
+  /** nobody wants to copy a longer line: it waits in the terminal */
+  const BY_HAND_MAX = 60;
+  const attempt = new Attempt();
+  let reached = $state(false);
+  let button: HTMLElement;
+  const isTask = $derived(step.press !== undefined || step.type !== undefined);
+  const ready = $derived(lab.connected && !attempt.busy && (isTask || reached));
+  const trouble = $derived(offlineOr(lab.sentence.tone === "bad" && lab.members.length > 1 && lab.term > 1 ? t.noQuorum : ""));
+
+  onMount(() => {
+    screen.selection = null;
+    if (step.view !== undefined) preferences.set("view", step.view);
+    void attempt.run(() => step.begin?.());
+    if (step.type !== undefined && step.type.line.length > BY_HAND_MAX) terminals.propose(step.type.host, CLEAR_LINE + step.type.line);
+    else if (step.type !== undefined) terminals.show(step.type.host);
+    // the last step's button is gone; whoever is at work elsewhere keeps the keyboard
+    else if (document.activeElement === document.body) button.focus();
+    button.scrollIntoView({ block: "nearest" });
+    return awaitStep(
+      () => step,
+      () => (isTask ? onnext() : (reached = true)),
+    );
+  });
+
+  function go(): void {
+    if (!ready) return;
+    if (step.type !== undefined) terminals.propose(step.type.host, CLEAR_LINE + step.type.line);
+    else if (step.press !== undefined) void attempt.run(step.press.run);
+    else onnext();
+  }
+</script>
+
+<div class="step">
+  <p>{step.says}</p>
+  {#if step.type !== undefined}<code>{#each step.type.line.split(/(?<= )/) as word, at (at)}<span>{word}</span>{/each}</code>{/if}
+  {#if attempt.failure !== ""}<p class="small bad" role="alert">{attempt.failure}</p>{/if}
+  <button class="btn" class:main={step.type === undefined} aria-disabled={!ready} data-testid="tour-go" bind:this={button} onclick={go}>
+    {step.type === undefined ? (step.press?.label ?? onward) : t.typeIt}
+  </button>
+  <p class="small {trouble === '' ? 'muted' : 'warn'}" role="status">{trouble || (reached ? "" : step.type === undefined ? step.waiting : t.enter(step.type.host))}</p>
+  {#if lab.connected}<Pointer at={step.at} {number} />{/if}
+</div>
+
+<style>
+  .step { grid-column: 1 / -1; display: grid; gap: var(--s3); justify-items: start; overflow-wrap: anywhere; }
+  code { justify-self: stretch; padding: var(--s1) var(--s2); border: 1px solid var(--line); border-radius: var(--radius-s); background: var(--sunken); }
+  /* no flag is broken at its hyphens */
+  code span { display: inline-block; white-space: pre-wrap; }
+  [aria-disabled="true"] { opacity: .55; }
+  p:empty { position: absolute; }
+</style>

@@ -1,0 +1,8 @@
+/** The way back to the first page, for the lab's menu and the palette. */
+import { welcome } from "../state/app.ts";
+import type { Action } from "../state/screen.svelte.ts";
+import { text } from "../text/index.ts";
+
+export function welcomeAction(): Action {
+  return { id: "welcome", label: text.actions.welcome, icon: "hint", separated: true, run: () => welcome.open() };
+}

@@ -1,0 +1,73 @@
+/** What the first page offers, and the ways into a tour and out of it. Each offer gets a new lab: none touches the one that the user has. */
+import { LAB_TEMPLATES } from "../../core/lab/contract/labs.ts";
+import { focusView } from "../frame/pane-focus.ts";
+import { drills, lab, labs, preferences, rewind, welcome } from "../state/app.ts";
+import type { Progress, TourName } from "../state/welcome.svelte.ts";
+import { welcomeText as t } from "../text/welcome.ts";
+import { tours } from "./tours/index.ts";
+
+export type Offer = TourName | "restore";
+
+export const offers: readonly (readonly [offer: Offer, icon: string])[] = [
+  ["leader", "leader"],
+  ["keys", "terminal"],
+  ["restore", "drills"],
+  ["kubernetes", "kubernetes"],
+  ["snapshot", "snapshots"],
+];
+
+/** Why none can be taken now; "" when they can. */
+export function whyNoOffer(): string {
+  if (!lab.online) return t.blocked.away;
+  if (lab.present?.lab.id === undefined) return t.blocked.alone;
+  return drills.shown ? t.blocked.drill : "";
+}
+
+export async function takeOffer(offer: Offer): Promise<void> {
+  if (lab.past !== null) rewind.goLive();
+  await (offer === "restore" ? beginDrill() : beginTour(offer));
+}
+
+async function beginDrill(): Promise<void> {
+  // first, so that a drill which is in the way is on the screen with the refusal
+  preferences.set("view", "drills");
+  await drills.start("restore-one-member", 0);
+  preferences.set("dockOpen", true);
+  drills.follow();
+}
+
+export async function beginTour(tour: TourName): Promise<void> {
+  const { keptAs } = tours[tour];
+  const shape = { ...LAB_TEMPLATES[0]!.shape, ...tours[tour].shape };
+  const back = welcome.progress?.back ?? { lab: lab.present?.lab.id ?? "", view: preferences.get("view"), dockOpen: preferences.get("dockOpen") };
+  const made = keptAs === undefined ? undefined : await labs.create(await freeName(keptAs), shape);
+  await labs.move(async () => {
+    const id = made ?? (await lab.call("labs.beginTour", { shape })).id;
+    await lab.call("labs.open", { id, left: "runs" });
+    welcome.progress = { tour, lab: id, step: 0, host: "", back };
+    return id;
+  });
+}
+
+export async function leaveTour({ tour, back }: Progress): Promise<void> {
+  if (tours[tour].keptAs !== undefined) {
+    welcome.progress = null;
+    focusView();
+    return;
+  }
+  await labs.move(async () => {
+    preferences.set("view", back.view);
+    preferences.set("dockOpen", back.dockOpen);
+    await lab.call("labs.endTour", {});
+    welcome.progress = null;
+    return back.lab;
+  });
+}
+
+async function freeName(wanted: string): Promise<string> {
+  await labs.load();
+  const taken = new Set(labs.all.map(({ name }) => name));
+  let name = wanted;
+  for (let n = 2; taken.has(name); n++) name = `${wanted} (${n})`;
+  return name;
+}

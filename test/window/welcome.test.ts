@@ -1,0 +1,235 @@
+/**
+ * The first five minutes, with real members: each offer of the first page is taken to its end, from a lab of one member that holds a user's key.
+ * Each starts a lab, so some need WELCOME=all. Pictures go to test/screens; with WELCOME=looks, every step is pictured at two sizes and judged by axe.
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import type { Page } from "playwright-core";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { violationsInThemes } from "./axe.ts";
+import { chromiumPath } from "./browser.ts";
+import { ProgramWindow, programIsThere } from "./program-window.ts";
+
+const PATIENCE = { timeout: 60_000 };
+const everyLook = process.env["WELCOME"] === "looks";
+const everyOffer = everyLook || process.env["WELCOME"] === "all";
+const SIZES = [...(everyLook ? [{ width: 1920, height: 1080 }] : []), { width: 1280, height: 800 }];
+
+describe.skipIf(chromiumPath === undefined || !programIsThere)(
+  "a first visit in Chromium (apt-get install chromium; npm run build)",
+  { timeout: 300_000 },
+  () => {
+    let window: ProgramWindow;
+    let page: Page;
+
+    beforeAll(async () => {
+      window = await ProgramWindow.open(PATIENCE.timeout);
+      ({ page } = window);
+      await page.emulateMedia({ reducedMotion: "reduce" });
+    }, 120_000);
+    afterAll(() => window?.close(), 60_000);
+    beforeEach((context) => window.pictureOnFailure(context));
+
+    const click = (id: string): Promise<void> => page.getByTestId(id).click();
+    const shows = (id: string, words: string | RegExp): Promise<void> => page.getByTestId(id).getByText(words).first().waitFor();
+    const focused = (id: string): Promise<void> => page.locator(`[data-testid=${id}]:focus:not([aria-disabled=true])`).waitFor({ state: "attached" });
+    const library = (): string[] => readdirSync(join(window.base, "labs"));
+
+    async function look(name: string): Promise<void> {
+      for (const size of SIZES) {
+        await page.setViewportSize(size);
+        expect(await violationsInThemes(page)).toEqual([]);
+        for (const colorScheme of ["dark", "light"] as const) {
+          await page.emulateMedia({ colorScheme });
+          await page.screenshot({ path: resolve(`test/screens/welcome-${name}-${size.width}-${colorScheme}.png`), animations: "disabled" });
+        }
+      }
+    }
+
+    /** Waits until this step is due, can go on, and points at something. */
+    async function step(title: string): Promise<void> {
+      const due = page.locator("[aria-current=step]", { has: page.getByRole("heading", { name: title }) });
+      await due.locator("[aria-disabled=false]").waitFor();
+      await due.getByTestId("tour-pointer").waitFor();
+      if (everyLook) await look(title.toLowerCase().replace(/\W+/g, "-"));
+    }
+
+    async function enter(id = "tour-go"): Promise<void> {
+      await focused(id);
+      await page.keyboard.press("Enter");
+    }
+
+    /** Key by key a line would cost more than all else here. */
+    async function type(line: string, host = "m1"): Promise<void> {
+      await focused(`terminal-input-${host}`);
+      await page.evaluate(`{
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", ${JSON.stringify(line)});
+      document.activeElement.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+    }`);
+      await page.keyboard.press("Enter");
+    }
+
+    async function haveTyped(host = "m1"): Promise<void> {
+      await click("tour-go");
+      await enter(`terminal-input-${host}`);
+    }
+
+    async function backHome(): Promise<void> {
+      await shows("lab-menu", /^lab$/);
+      await shows("sentence", "m1 leads term 2");
+      expect(library()).toEqual([]);
+    }
+
+    test("the first page makes five offers and is in nobody's way: what the terminal's greeting names works beside it", async () => {
+      await shows("sentence", "1 of 1 member serves.");
+      await shows("terminal", "Try etcdctl put hello world, etcdctl member list or help.");
+      expect(await page.getByTestId("welcome").locator("li b").allInnerTexts()).toEqual([
+        "See a cluster lose its leader",
+        "Type your first keys",
+        "Practise a restore",
+        "Start a Kubernetes control plane",
+        "Look into a snapshot of mine",
+      ]);
+      expect(await page.evaluate("document.activeElement.tagName")).toBe("BODY");
+      await look("page");
+      await click("terminal-tab-m1");
+      // the snapshot is to be larger than one part
+      await type("etcdctl put hello world && etcdctl member list && printf %0900000d 0 | etcdctl put large && etcdctl snapshot save my.db");
+      await shows("terminal", "Snapshot saved at my.db");
+    });
+
+    test("a cluster loses its leader, by keyboard alone", async () => {
+      await page.keyboard.press("F1");
+      await page.keyboard.type("tours\n");
+      await enter("offer-leader");
+      await step("Three members, one leader");
+      await enter();
+      await step("Kill the leader");
+      const first = (await page.getByTestId("tour-go").innerText()).replace("Kill ", "");
+      expect(await page.getByTestId(`member-${first}`).getAttribute("data-role")).toBe("leader");
+      const pointedAt = `{
+        const { x, y, width, height } = document.querySelector("[data-testid=tour-pointer]").getBoundingClientRect();
+        document.elementFromPoint(x + width / 2, y + height / 2).closest("[data-testid]").dataset.testid;
+      }`;
+      await expect.poll(() => page.evaluate(pointedAt), PATIENCE).toBe(`kill-${first}`);
+      await look("tour");
+      await enter();
+      await step("The others vote");
+      await shows("sentence", "2 of 3 members serve.");
+      await shows("tour", new RegExp(`(?!${first})m\\d has won`));
+      for (const title of ["Ask why", "Two of three are enough", "Bring the old leader back", "Nothing was lost"]) {
+        await enter();
+        await step(title);
+      }
+      await shows("sentence", "3 of 3 members serve.");
+      await enter();
+      await backHome();
+    });
+
+    test.runIf(everyOffer)(
+      "WELCOME=all: first keys are typed, in words of one's own too, through a reload and a rewind; a tour starts over, and is left at its first step",
+      async () => {
+        await click("offer-keys");
+        await step("Write a key");
+        await shows("sentence", "3 of 3 members serve.");
+        await type("etcdctl put hello red");
+        await step("Change it");
+        await page.keyboard.type("et");
+        await haveTyped();
+        await step("Read it on another host");
+        await page.reload();
+        await step("Read it on another host");
+        await click("rewind");
+        await shows("tour", "This is the past");
+        await click("go-live");
+        await haveTyped("m2");
+        await step("See its past");
+        await shows("key-history", "red");
+        await haveTyped("m2");
+        await step("It is all in the log");
+        await click("tour-again");
+        await step("Write a key");
+        await click("tour-leave");
+        await backHome();
+      },
+    );
+
+    test("a file that is no snapshot is refused; a snapshot is checked, restored and read, and no copy stays", async () => {
+      const choose = async (name: string, buffer: Buffer): Promise<void> => {
+        const [chooser] = await Promise.all([page.waitForEvent("filechooser"), click("tour-go")]);
+        await chooser.setFiles({ name, mimeType: "application/octet-stream", buffer });
+      };
+      await click("offer-snapshot");
+      await choose("notes.txt", Buffer.from("no snapshot"));
+      await shows("tour", "notes.txt is damaged, or no snapshot.");
+      if (everyLook) await look("no-snapshot");
+      await choose("my.db", readFileSync(join(window.base, "first/hosts/m1/root/my.db")));
+      await step("See whether it is sound");
+      await shows("tour", "holds 2 keys at revision 3");
+      await click("tour-go");
+      await step("Restore it");
+      await enter("terminal-input-m1");
+      await step("Look around");
+      await page.getByTestId("key-list").getByText("hello").click();
+      await shows("key-value", "world");
+      await click("tour-go");
+      await backHome();
+    });
+
+    test("the user's own lab is as it was", async () => {
+      await click("terminal-tab-m1");
+      await type("clear; etcdctl get hello -w fields | grep -e Value -e '\"Revision'");
+      await shows("terminal", '"Revision" : 3');
+      await shows("terminal", '"Value" : "world"');
+    });
+
+    test("that the page was closed is remembered, and it comes back from the menu", async () => {
+      await click("welcome-close");
+      await page.getByTestId("welcome").waitFor({ state: "detached" });
+      await expect.poll(() => readFileSync(join(window.base, "data/quorum-lab/window.json"), "utf8"), PATIENCE).toContain('"welcome":false');
+      await click("lab-menu");
+      await page.getByRole("menuitem", { name: "Welcome page and tours" }).click();
+      await focused("offer-leader");
+    });
+
+    test.runIf(everyOffer)("WELCOME=all: a control plane starts in a lab that stays", async () => {
+      await click("offer-kubernetes");
+      await step("A control plane starts");
+      await shows("terminal", "Try kubectl get pods -A, crictl ps or help.");
+      await click("tour-go");
+      await step("Create a Deployment");
+      await haveTyped();
+      await step("An object is a key");
+      await shows("object-yaml", "kind: Deployment");
+      await haveTyped();
+      await step("Follow the command");
+      await shows("command-list", "kubectl scale");
+      await click("tour-go");
+      await step("The lab is yours");
+      await click("tour-go");
+      await page.locator("[data-pane=drill]").waitFor({ state: "detached" });
+      expect(library()).toEqual(["kubernetes"]);
+    });
+
+    test.runIf(everyOffer)("WELCOME=all: a restore is practised and passed; meanwhile the page offers nothing that would lead away", async () => {
+      await click("welcome-open");
+      await click("offer-restore");
+      await shows("drill-pane", "Restore a single member");
+      await click("welcome-open");
+      await shows("welcome", "A drill is open.");
+      await page.locator("[data-testid=offer-leader][aria-disabled=true]:focus").waitFor();
+      if (everyLook) await look("in-a-drill");
+      await page.keyboard.press("Escape");
+      await click("terminal-tab-m1");
+      await type("systemctl stop kube-apiserver");
+      await page.locator("[data-testid=check-stopped][data-passed=true]").waitFor();
+      await type(
+        "etcdutl snapshot restore nightly.db --data-dir /var/lib/etcd-restored; sed -i 's|^data-dir:.*|data-dir: /var/lib/etcd-restored|' /etc/etcd/etcd.conf.yml; systemctl restart etcd; systemctl start kube-apiserver",
+      );
+      await shows("drill-pane", "7 of 7");
+      await click("drill-finish");
+      await shows("debrief", /^Passed/);
+    });
+  },
+);
