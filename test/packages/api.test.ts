@@ -2,20 +2,13 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { request } from "node:https";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Etcd3 } from "etcd3";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { parse } from "yaml";
 import type { Cluster, ClusterOptions, StartCluster } from "../../core/api/contract.ts";
 import { install, isBuilt, lend, needs, project, run } from "./npm.ts";
-
-interface Kubeconfig {
-  readonly clusters: readonly [{ readonly cluster: { readonly server: string; readonly "certificate-authority-data": string } }];
-  readonly users: readonly [{ readonly user: { readonly "client-certificate-data": string; readonly "client-key-data": string } }];
-}
 
 describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
   const home = mkdtempSync(join(tmpdir(), "quorum-lab-api-"));
@@ -30,7 +23,7 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
 
   beforeAll(() => {
     ({ folder } = install(home));
-    for (const name of ["etcd3", "vitest"]) lend(name, folder);
+    for (const name of ["etcd3", "vitest", "@kubernetes"]) lend(name, folder);
   });
   afterEach(async () => {
     client?.close();
@@ -49,8 +42,8 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
     run(process.execPath, [...runners[runner], "example.test.mjs"], folder);
   });
 
-  it("has an example for each runner", () => {
-    expect(examples.length).toBeGreaterThanOrEqual(3);
+  it.each(["etcd3", "@kubernetes/client-node", "vitest", "node:test"])("has an example with %s", (name) => {
+    expect(examples.join("")).toContain(`from "${name}"`);
   });
 
   it("goes on without a member that was killed, and takes it back", async () => {
@@ -83,22 +76,6 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
 
   it("refuses a size that no cluster has, and leaves nothing", async () => {
     await expect(start({ members: 10 })).rejects.toThrow("a lab has 1 to 9 hosts");
-  });
-
-  it("has an API server that its kubeconfig leads to", async () => {
-    const { kubeconfig } = await start({ members: 1, kubernetes: true });
-    const { clusters, users } = parse(kubeconfig!) as Kubeconfig;
-    const { cluster: place } = clusters[0];
-    const { user } = users[0];
-    const pem = (data: string): Buffer => Buffer.from(data, "base64");
-    const asked = request(`${place.server}/api/v1/namespaces`, {
-      ca: pem(place["certificate-authority-data"]),
-      cert: pem(user["client-certificate-data"]),
-      key: pem(user["client-key-data"]),
-    }).end();
-    const [answer] = (await once(asked, "response")) as [{ readonly statusCode: number; resume(): void }];
-    answer.resume();
-    expect(answer.statusCode).toBe(200);
   });
 
   it("ends with its process, and the next one removes what that left", async () => {
