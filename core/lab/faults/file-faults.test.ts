@@ -69,6 +69,17 @@ describe("faults of files", () => {
     expect((await read()).entries).toHaveLength(20);
   });
 
+  it.each([
+    { how: "bytes", path: "../mine", offset: 0, before: btoa("lost"), after: "" },
+    { how: "moved", from: "taken", to: "../mine", written: "" },
+  ])("an undo touches nothing outside of the lab ($how)", (undo) => {
+    const lab = join(folder, "hosts");
+    writeFileSync(join(folder, "mine"), "kept");
+    writeFileSync(join(lab, "file-faults.json"), JSON.stringify([{ fault: { id: "flipped-bit:m1:1" }, undo: [undo] }]));
+    expect(new FileFaults(lab, () => 7).undo("flipped-bit:m1:1")).toBe("it names a file outside of the lab");
+    expect(readFileSync(join(folder, "mine"), "utf8")).toBe("kept");
+  });
+
   it("a torn last write is one that the log repairs, and what was repaired is not put back", async () => {
     const file = await writeLog(20);
     const before = readFileSync(real(file));

@@ -74,7 +74,12 @@ export class FileFaults {
   undo(id: string): string {
     const kept = this.kept.get(id);
     if (kept === undefined) throw new CommandError("unknown-fault", `no fault is called ${id}`);
-    const left = kept.undo.map((undo) => (undo.how === "bytes" ? this.putBytesBack(undo) : this.putBack(undo)));
+    const left = kept.undo.map((undo) => {
+      // the list may have come with somebody else's saved lab
+      const paths = undo.how === "bytes" ? [undo.path] : [undo.from, undo.to];
+      if (paths.some((path) => path.split(/[\\/]/).includes(".."))) return "it names a file outside of the lab";
+      return undo.how === "bytes" ? this.putBytesBack(undo) : this.putBack(undo);
+    });
     this.kept.delete(id);
     this.save();
     return left.find((why) => why !== "") ?? "";
