@@ -3,19 +3,22 @@
  * headings. An archive is never changed: whoever changes a format writes a migration, and finds here whether it holds.
  */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readProgress } from "../../core/drills/progress.ts";
 import { nodeClock } from "../../core/ground/platform/node/clock.ts";
 import { expiredCopy } from "../../core/ground/tls/expired-copy.ts";
+import { openOwners } from "../../core/hosts/files/host-owners.ts";
+import { HostTree } from "../../core/hosts/files/host-tree.ts";
 import { labPrograms } from "../../core/hosts/shell/programs.ts";
 import { runScript } from "../../core/hosts/shell/script-runner.ts";
 import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
 import type { KeySpan } from "../../core/lab/contract/key-book.ts";
 import type { Commands } from "../../core/lab/contract/protocol.ts";
 import { createLab, LabCatalogue, openRecordingFile, spawnNodeMember } from "../../core/lab/index.ts";
+import { killedAt } from "../../core/lab/testing/killed-at.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
 
 const archive = join(import.meta.dirname, "2b63522.tar.gz");
@@ -56,6 +59,27 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
       await lab.close();
     }
   }
+
+  it("a host that is killed while its files get owners loses nothing, and the next opening does the rest", async () => {
+    const contents = (root: string): string[][] =>
+      (readdirSync(root, { recursive: true }) as string[])
+        .filter((name) => lstatSync(join(root, name)).isFile())
+        .sort()
+        .map((name) => [name, readFileSync(join(root, name), "latin1")]);
+    const outcomes: unknown[] = [];
+    for (let at = 1, cut = true; cut; at++) {
+      const root = stored(`killed-${at}`);
+      cpSync(stored("data/quorum-lab/lab/hosts/m1"), root, { recursive: true, verbatimSymlinks: true, filter: (path) => !path.endsWith("wal") });
+      const before = contents(root);
+      const migrate = (): void => openOwners(new HostTree(root), `${root}.jsonl`).close();
+      cut = await killedAt(at, root, migrate);
+      migrate();
+      expect(contents(root), `killed at change ${at}`).toEqual(before);
+      outcomes.push(readFileSync(`${root}.jsonl`, "utf8"));
+    }
+    expect(outcomes.length).toBeGreaterThan(3);
+    expect([...new Set(outcomes)]).toEqual([expect.stringContaining('"/tmp"')]);
+  });
 
   it("the default lab: keys, revisions, v2 keys, leases, users, files, cron and journal", async () => {
     const said = await inLab(

@@ -5,12 +5,30 @@
 import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
+import { laterFormat } from "../contract/later-format.ts";
+
+const VERSION = 1;
 
 export class WindowSettings {
   constructor(private readonly file: string) {}
 
-  /** "" where nothing was kept yet */
+  /** "" where nothing was kept yet, or what was is refused */
   get text(): string {
+    return this.refusal === "" ? this.read() : "";
+  }
+
+  /** Why the file is neither used nor written over; "" when it is. */
+  get refusal(): string {
+    try {
+      const later = laterFormat((JSON.parse(this.read()) as { readonly version?: unknown } | null)?.version, VERSION);
+      return later === "" ? "" : `${this.file} ${later}`;
+    } catch {
+      // what is no JSON is of no release
+      return "";
+    }
+  }
+
+  private read(): string {
     try {
       return readFileSync(this.file, "utf8");
     } catch {
@@ -19,8 +37,10 @@ export class WindowSettings {
     }
   }
 
-  /** @throws the system's error */
+  /** @throws Error with the refusal; the system's error */
   keep(text: string): void {
+    const { refusal } = this;
+    if (refusal !== "") throw new Error(refusal);
     mkdirSync(dirname(this.file), { recursive: true });
     replaceFile(this.file, text, 0o600);
   }

@@ -57,7 +57,9 @@ export function drillsRecord(): string {
 
 /** What the user chose in the window. */
 export function windowSettings(): WindowSettings {
-  return new WindowSettings(join(dataFolder(), "window.json"));
+  const settings = new WindowSettings(join(dataFolder(), "window.json"));
+  if (settings.refusal !== "") process.stderr.write(`quorum-lab: ${settings.refusal}. The window opens without it.\n`);
+  return settings;
 }
 
 export function windowFolder(): string {
