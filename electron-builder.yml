@@ -1,50 +1,65 @@
-# What is packed for people: the bundled main process and window in the archive, the programs beside it.
+# What is packed for people: the main process in the archive, all else beside it as it lies in dist. `npm run installers` reads this.
 appId: io.quorumlab.app
 productName: Quorum Lab
 copyright: Apache-2.0
+artifactName: ${name}-${version}-${os}-${arch}.${ext}
 directories:
   output: out
-  buildResources: resources
+  buildResources: resources/installers
+icon: resources/installers/icon.svg
 asar: true
 npmRebuild: false
+# The app looks for no updates.
+publish: null
+afterPack: tools/installers/commands.mjs
 # Everything of node_modules is bundled into dist; the optional runtimes of just-bash (Python, QuickJS, SQLite) are never used.
 files:
-  - dist/electron/**
-  - dist/window/**
+  - dist/electron/main.mjs
+  - dist/electron/preload.cjs
   - package.json
   - "!node_modules/**"
-  - "!**/*.map"
-# What a lab's hosts run are processes of their own, started by path: their bundles cannot lie inside the archive. Code caches would not
-# fit Electron's V8.
+# Commands and what a lab's hosts run are processes of their own, started by path. Code caches would not fit Electron's V8.
 extraResources:
-  - from: dist/lib
-    to: lib
+  - from: dist
+    to: .
     filter:
-      - "*.js"
-      - "!api.js"
-      - "!quorum-lab.js"
-      - "!just-bash.js"
-  - from: dist/bin
-    to: bin
-    filter:
-      - "!quorum-lab"
-  - from: dist/drills
-    to: drills
-  - from: LICENSE
-    to: LICENSE
-  - from: dist/licences
-    to: licences
+      - "{bin,drills,licences,window}/**"
+      - electron/command.cjs
+      - lib/*.{js,mjs}
+      - package.json
+      - "!lib/api.js"
+  - LICENSE
+  - NOTICE
 electronLanguages:
   - en-US
+  - en
+# The deb has its own list, file-types.xml, and Windows has snapshots in installer.nsh.
+fileAssociations:
+  - ext: qlab
+    name: Quorum Lab saved lab
+    description: Saved lab
+    mimeType: application/x-quorum-lab
+    role: Viewer
+  - ext: qrec
+    name: Quorum Lab recording
+    description: Recording of a lab
+    mimeType: application/x-quorum-lab-recording
+    role: Viewer
+toolsets:
+  # The runtime that needs no libfuse2.
+  appimage: 1.0.3
 linux:
   category: Development
-  target:
-    - AppImage
-    - deb
+  syncDesktopName: true
 mac:
   category: public.app-category.developer-tools
-  target:
-    - dmg
-win:
-  target:
-    - nsis
+  # Signed ad hoc, which Apple's processors ask for at the least.
+  identity: "-"
+  hardenedRuntime: false
+  fileAssociations:
+    - ext: db
+      name: etcd snapshot
+      role: Viewer
+      rank: Alternate
+nsis:
+  differentialPackage: false

@@ -1,36 +1,31 @@
 /**
- * Quorum Lab in Electron: one instance, one window, a desk of labs. Everything that is not Electron's own lies in core/lab and is the
+ * Quorum Lab in Electron: one instance, a desk of labs, and windows for it and for files. Everything that is not Electron's own lies in core/lab and is the
  * same in a browser.
  */
-import { dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { app, dialog } from "electron";
-import type { BrowserWindow } from "electron";
+import { app, BrowserWindow, dialog } from "electron";
 import type { LabHost, LabHosts } from "../core/lab/contract/host.ts";
 import { nameSources } from "../core/ground/platform/node/source-stack.ts";
 import { windowSettings } from "../core/programs/quorum-lab/folders.ts";
 import { openDesk } from "../core/programs/quorum-lab/open-desk.ts";
-import { openRecordingFile, spawnNodeMember } from "../core/lab/index.ts";
+import { kindOfFile, openRecordingFile, spawnNodeMember } from "../core/lab/index.ts";
 import type { LabDesk } from "../core/lab/index.ts";
 import { setMenu } from "./menu.ts";
-import { readOptions } from "./options.ts";
+import { type AppOptions, readOptions } from "./options.ts";
 import { declareScheme, servePage } from "./page.ts";
 import { carryContract } from "./window-link.ts";
 import { openWindow } from "./window.ts";
 
 nameSources();
 const here = dirname(fileURLToPath(import.meta.url));
-const dist = dirname(here);
-/** Member processes are started by path: their bundle lies beside the asar archive, not in it. */
-const programs = app.isPackaged ? join(process.resourcesPath, "bin") : join(dist, "bin");
-/** So do the drills, which anybody may look at and add to. */
-const drillsFolder = app.isPackaged ? join(process.resourcesPath, "drills") : join(dist, "drills");
+/** Programs, drills and the window's files lie beside the asar archive: processes are started by path, and the app's commands share them. */
+const dist = app.isPackaged ? process.resourcesPath : dirname(here);
 /** Members end within this time at quit, or are ended with the app. */
 const CLOSE_MS = 10_000;
 const settings = windowSettings();
 
 let desk: LabDesk | null = null;
-let window: BrowserWindow | null = null;
 let closing: Promise<void> | null = null;
 
 function closeLab(): Promise<void> {
@@ -38,44 +33,110 @@ function closeLab(): Promise<void> {
   return closing;
 }
 
-function bringToFront(): void {
-  if (window === null) return;
-  if (window.isMinimized()) window.restore();
-  window.focus();
-}
-
-async function open(): Promise<void> {
-  await app.whenReady();
-  setMenu();
-  const options = readOptions(process.argv);
-  await servePage(join(dist, "window"), settings);
-  if (options.open !== undefined) {
-    show(await openRecordingFile(options.open));
-    return;
-  }
-  desk = await openDesk(options, app.getVersion(), { etcdProgram: join(programs, "etcd"), drillsFolder, spawnMember: spawnNodeMember });
+/** Opened when it is first needed: a recording does without. */
+async function theDesk(options: AppOptions): Promise<LabDesk> {
+  if (desk !== null) return desk;
+  desk = await openDesk(options, app.getVersion(), {
+    etcdProgram: join(dist, "bin", "etcd"),
+    drillsFolder: join(dist, "drills"),
+    spawnMember: spawnNodeMember,
+  });
   // members elect while the window opens
   desk.first.start();
-  show(desk);
+  return desk;
 }
 
-/** The first window of what is shown, and those that it asks for. */
-function show(host: LabHost | LabHosts): void {
-  const openFor = (search: string): BrowserWindow => {
-    const opened = openWindow(join(here, "preload.cjs"), search, openFor);
-    carryContract(host, opened.webContents, settings);
-    return opened;
-  };
-  window = openFor("");
-  window.on("closed", () => {
-    window = null;
+/** A window of what is shown, and those that it asks for. */
+function show(host: LabHost | LabHosts, search = ""): BrowserWindow {
+  const window = openWindow(join(here, "preload.cjs"), search, (asked) => show(host, asked));
+  carryContract(host, window.webContents, settings);
+  return window;
+}
+
+let labWindow: BrowserWindow | undefined;
+
+async function showLab(options: AppOptions): Promise<void> {
+  if (labWindow === undefined || labWindow.isDestroyed()) labWindow = show(await theDesk(options));
+  else {
+    if (labWindow.isMinimized()) labWindow.restore();
+    labWindow.focus();
+  }
+}
+
+async function mayStart(savedLab: string): Promise<boolean> {
+  const { response } = await dialog.showMessageBox({
+    type: "question",
+    title: "Quorum Lab",
+    message: `Add ${basename(savedLab)} to your labs and start it?`,
+    detail: "Its hosts run the services and scheduled scripts that were saved with it.",
+    buttons: ["Add and start", "Cancel"],
+    cancelId: 1,
   });
+  return response === 0;
 }
 
-if (app.requestSingleInstanceLock()) {
+async function showFile(path: string, options: AppOptions): Promise<void> {
+  const kind = await kindOfFile(path);
+  if (kind === "recording") show(await openRecordingFile(path));
+  else if (kind === "snapshot") {
+    const labs = await theDesk(options);
+    show(labs, `?lab=${await labs.takeSnapshot(path)}&begin=snapshots`);
+  } else if (await mayStart(path)) {
+    const labs = await theDesk(options);
+    show(labs, `?lab=${await labs.takeSavedLab(path)}`);
+  }
+}
+
+let exitCode = 0;
+
+async function complain(message: string, error: unknown): Promise<void> {
+  if (BrowserWindow.getAllWindows().length === 0) exitCode = 1;
+  // not showErrorBox, during which the labs would stand still
+  await dialog.showMessageBox({ type: "error", title: "Quorum Lab", message, detail: error instanceof Error ? error.message : String(error) });
+}
+
+/** How the app was started, the first time or again while it runs. */
+interface Launch {
+  readonly argv: readonly string[];
+  readonly cwd: string;
+}
+
+/** What macOS has asked to be opened, which it does not say on the command line. */
+const handed: string[] = [];
+
+async function answer({ argv, cwd }: Launch): Promise<void> {
+  const options = readOptions(argv, app.isPackaged ? 1 : 2);
+  const files = [...options.files, ...handed.splice(0)];
+  if (files.length === 0) await showLab(options);
+  for (const file of files) await showFile(resolve(cwd, file), options).catch((error: unknown) => complain(`${basename(file)} could not be opened`, error));
+}
+
+const first: Launch = { argv: process.argv, cwd: process.cwd() };
+
+// the launch goes along as it is: in the arguments that Electron passes on, options are parted from their values
+if (app.requestSingleInstanceLock(first)) {
   app.enableSandbox();
   declareScheme();
-  app.on("second-instance", bringToFront);
+  // Chromium would fetch a dictionary from Google, also for windows that check no spelling
+  app.on("session-created", (session) => session.setSpellCheckerLanguages([]));
+  let turn = app.whenReady().then(() => {
+    setMenu();
+    return servePage(join(dist, "window"), settings);
+  });
+  const inTurn = (action: () => Promise<void> | undefined): void => {
+    turn = turn
+      .then(action)
+      .catch((error: unknown) => complain("Quorum Lab could not start", error))
+      .then(() => (BrowserWindow.getAllWindows().length === 0 ? closeLab().finally(() => app.exit(exitCode)) : undefined));
+  };
+  inTurn(() => answer(first));
+  app.on("second-instance", (_event, _argv, _cwd, launch) => inTurn(() => answer((launch ?? first) as Launch)));
+  app.on("open-file", (event, path) => {
+    event.preventDefault();
+    handed.push(path);
+    // the first launch takes those that came before it
+    inTurn(() => (handed.length > 0 ? answer({ ...first, argv: [] }) : undefined));
+  });
   app.on("window-all-closed", () => app.quit());
   app.on("before-quit", (event) => {
     if (desk === null) return;
@@ -86,10 +147,6 @@ if (app.requestSingleInstanceLock()) {
     });
   });
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => app.quit());
-  open().catch((error: unknown) => {
-    dialog.showErrorBox("Quorum Lab could not start", error instanceof Error ? error.message : String(error));
-    app.exit(1);
-  });
 } else {
   app.quit();
 }

@@ -25,7 +25,7 @@ function ownView(url: string): string {
 
 /**
  * @param preload path of the bundled preload script
- * @param search of the page's address: the one view that it shows; "" for the window that has all
+ * @param search of the page's address: its lab, and the view that it shows alone or begins with; "" for the usual window
  * @param onAsked the page wants a window of its own for a view
  */
 export function openWindow(preload: string, search: string, onAsked: (search: string) => void): BrowserWindow {

@@ -120,8 +120,9 @@ async function buildElectron() {
     sourcesContent: false,
     banner: { js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);' },
   });
-  // a sandboxed preload must be one CommonJS file
-  await build({ ...shared, entryPoints: [join(project, "electron/preload.ts")], outfile: join(dist, "electron/preload.cjs"), format: "cjs" });
+  // a sandboxed preload must be one CommonJS file, and a command starts sooner as one
+  for (const name of ["preload", "command"])
+    await build({ ...shared, entryPoints: [join(project, `electron/${name}.ts`)], outfile: join(dist, `electron/${name}.cjs`), format: "cjs" });
 }
 
 writeCatalogues();

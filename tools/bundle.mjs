@@ -1,7 +1,7 @@
 /** How code for node is bundled. */
 import { join } from "node:path";
 import { build } from "esbuild";
-import { project } from "./freshness.mjs";
+import { manifest, project } from "./freshness.mjs";
 import { lazyModules } from "./lazy-modules.mjs";
 
 export const common = { bundle: true, platform: "node", target: "node20", minifySyntax: true, legalComments: "none", logLevel: "warning" };
@@ -34,7 +34,7 @@ export async function bundleScript(name, entry, { external = [], rare = [] } = {
     sourcesContent: false,
     external: [...external],
     plugins: [lazyModules(rare)],
-    define: { "import.meta.url": "__scriptUrl" },
+    define: { "import.meta.url": "__scriptUrl", QUORUM_LAB_VERSION: JSON.stringify(manifest.version) },
   });
   const { text } = outputFiles.find(({ path }) => path.endsWith(".js"));
   const map = JSON.parse(outputFiles.find(({ path }) => path.endsWith(".map")).text);

@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 
 export const project = fileURLToPath(new URL("..", import.meta.url));
 export const dist = join(project, "dist");
+export const manifest = JSON.parse(readFileSync(join(project, "package.json"), "utf8"));
 const SOURCES = ["core", "electron", "renderer", "resources", "tools", "package.json", "package-lock.json"];
 const stamp = join(dist, ".stamp");
 

@@ -1,7 +1,7 @@
 /** What the npm package has beside the programs: commands that npm can link on every system, and the API for tests with its types. */
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { project } from "./freshness.mjs";
+import { manifest, project } from "./freshness.mjs";
 import { launcherText } from "./launcher.mjs";
 
 /** The script of dist/lib behind the API, and what it exports. */
@@ -16,7 +16,7 @@ const typesText = (contract) => `/// <reference lib="esnext.disposable" />\n${co
 
 /** @param {readonly string[]} parts as of a launcher: modules that are scripts of their own in dist/lib */
 export function writeNpmPackage(parts) {
-  const { bin, exports } = JSON.parse(readFileSync(join(project, "package.json"), "utf8"));
+  const { bin, exports } = manifest;
   const write = (path, text) => {
     mkdirSync(dirname(join(project, path)), { recursive: true });
     writeFileSync(join(project, path), text);

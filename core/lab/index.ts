@@ -4,6 +4,7 @@ export type { PublishedPort } from "./published-ports.ts";
 export { openRecordingFile } from "./recording/recording-host.ts";
 export { LabFolderError } from "./library/lab-file.ts";
 export { LabCatalogue, type LabEntry } from "./library/catalogue.ts";
+export { kindOfFile } from "./library/handed-file.ts";
 export { LabDesk } from "./library/desk.ts";
 export type { DrillsDoor, DrillsHost, MakeDrillsHost } from "./library/drills-host.ts";
 export { type MemberProcess, type MemberSpawn, type SpawnMember, spawnNodeMember } from "../hosts/member/member-process.ts";

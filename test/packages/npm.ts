@@ -23,9 +23,9 @@ function cleanEnvironment(): Record<string, string> {
 }
 
 /** @returns what it prints. @throws Error with all that it printed when it fails */
-export function run(program: string, args: readonly string[], folder: string, env: Readonly<Record<string, string>> = {}): string {
+export function run(program: string, args: readonly string[], folder: string, env: Readonly<Record<string, string>> = {}, timeout = 150_000): string {
   try {
-    return execFileSync(program, args, { cwd: folder, env: { ...cleanEnvironment(), ...env }, encoding: "utf8", stdio: "pipe", timeout: 150_000 });
+    return execFileSync(program, args, { cwd: folder, env: { ...cleanEnvironment(), ...env }, encoding: "utf8", stdio: "pipe", timeout });
   } catch (error) {
     const { stdout, stderr } = error as { readonly stdout?: string; readonly stderr?: string };
     throw new Error(`${program} ${args.join(" ")}\n${stdout ?? ""}${stderr ?? ""}`, { cause: error });

@@ -29,14 +29,18 @@ export const WHAT_ELECTRON_NEEDS =
 
 /** Packs the app into `folder` as electron-builder does for people. @returns its program */
 export function packed(folder: string): string {
-  const dist = dirname(electronPath!);
-  const version = readFileSync(join(dist, "version"), "utf8").trim().replace(/^v/, "");
-  execFileSync(
-    resolve("node_modules/.bin/electron-builder"),
-    ["--linux", "dir", `-c.electronDist=${dist}`, `-c.electronVersion=${version}`, `-c.directories.output=${folder}`],
-    { stdio: "pipe" },
-  );
-  return join(folder, "linux-unpacked", "quorum-lab");
+  const env = { ...process.env, ELECTRON_OVERRIDE_DIST_PATH: dirname(electronPath!) };
+  execFileSync(process.execPath, ["tools/installers.mjs", "dir", "--out", folder], { env, stdio: "pipe" });
+  return join(folder, "linux-unpacked", "quorum-lab-app");
+}
+
+/** A command line that starts the app, for whoever runs the tests. */
+export const asUser = (words: readonly string[]): readonly string[] => (isRoot ? ["unshare", ...AS_SOMEBODY, ...words] : words);
+
+/** With all that belongs to a user below `home`, on every system. */
+export function userEnvironment(home: string): Record<string, string> {
+  const data = join(home, "data");
+  return { ...(process.env as Record<string, string>), HOME: home, XDG_DATA_HOME: data, LOCALAPPDATA: data, XDG_CONFIG_HOME: join(home, "config") };
 }
 
 /**
@@ -51,7 +55,7 @@ export function openDesktopApp(program: string, args: readonly string[], home: s
   }
   return electron.launch({
     executablePath: isRoot ? launcher : program,
-    args: [...(program === electronPath ? [resolve(".")] : []), "--disable-gpu", ...args],
-    env: { ...(process.env as Record<string, string>), HOME: home, XDG_DATA_HOME: join(home, "data"), XDG_CONFIG_HOME: join(home, "config") },
+    args: [...(program === electronPath ? [resolve(".")] : []), "--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND", ...args],
+    env: userEnvironment(home),
   });
 }

@@ -1,7 +1,7 @@
 /** The desktop app: as `npm start` opens it, and packed as people install it. With WINDOW_IN=electron other tests of the window run in it too. */
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import type { ElectronApplication, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { electronPath, openDesktopApp, packed, WHAT_ELECTRON_NEEDS } from "./desktop-app.ts";
@@ -13,7 +13,7 @@ describe.skipIf(electronPath === undefined)(`the app in Electron (${WHAT_ELECTRO
   let installed: string;
   beforeAll(() => {
     installed = packed(join(folder, "out"));
-  }, 120_000);
+  }, 300_000);
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   async function opened(program: string, home: string, members: number): Promise<{ app: ElectronApplication; page: Page }> {
@@ -46,7 +46,10 @@ describe.skipIf(electronPath === undefined)(`the app in Electron (${WHAT_ELECTRO
     );
   };
 
-  test("opens isolated and shows a led cluster", async () => {
+  test("opens isolated and shows a led cluster, with the settings that a browser has stored, and stores its own there", async () => {
+    const settings = join(folder, "copy/data/quorum-lab/window.json");
+    mkdirSync(dirname(settings), { recursive: true });
+    writeFileSync(settings, JSON.stringify({ version: 1, theme: "dark", view: "log" }));
     const { app, page } = await opened(electronPath!, "copy", 3);
     try {
       expect(await page.evaluate("[typeof require, typeof process, typeof window.quorumLab].join()")).toBe("undefined,undefined,object");
@@ -57,9 +60,21 @@ describe.skipIf(electronPath === undefined)(`the app in Electron (${WHAT_ELECTRO
         return { contextIsolation, sandbox, nodeIntegration };
       });
       expect(preferences).toEqual({ contextIsolation: true, sandbox: true, nodeIntegration: false });
+
+      await page.getByTestId("log").waitFor();
+      expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
+      await page.getByTestId("view-keys").click();
+      await expect.poll((): unknown => JSON.parse(readFileSync(settings, "utf8"))).toMatchObject({ version: 1, theme: "dark", view: "keys" });
     } finally {
       await app.close();
     }
+  });
+
+  test("is packed in an archive, with all that its processes run beside it", () => {
+    const resources = join(dirname(installed), "resources");
+    expect(readdirSync(resources)).toEqual(expect.arrayContaining(["app.asar", "drills", "licences", "window"]));
+    for (const part of ["bin", "lib"])
+      expect(readdirSync(join(resources, part))).toEqual(readdirSync(join("dist", part)).filter((name) => !/^api\.|\.(cache|map)/.test(name)));
   });
 
   test("installed, it runs members, an API server and a second lab; its members end with it, also when it is killed, and their data stay", async () => {

@@ -2,26 +2,14 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { readOptions } from "../../electron/options.ts";
+import { programFor, readOptions } from "../../electron/options.ts";
 
 interface BuilderConfig {
-  readonly asar: boolean;
   readonly files: readonly string[];
-  readonly extraResources: readonly { readonly from: string; readonly to: string; readonly filter?: readonly string[] }[];
 }
 
 describe("what is packed", () => {
   const config = parse(readFileSync(resolve("electron-builder.yml"), "utf8")) as BuilderConfig;
-
-  test("the app is in an archive, all that a lab's hosts run beside it", () => {
-    expect(config.asar).toBe(true);
-    expect(config.extraResources.find((one) => one.from === "dist/lib")).toMatchObject({
-      to: "lib",
-      filter: ["*.js", "!api.js", "!quorum-lab.js", "!just-bash.js"],
-    });
-    expect(config.extraResources.find((one) => one.from === "dist/bin")).toMatchObject({ to: "bin", filter: ["!quorum-lab"] });
-    expect(config.extraResources).toContainEqual({ from: "dist/drills", to: "drills" });
-  });
 
   test("nothing of node_modules, and so none of just-bash's optional runtimes, is packed", () => {
     expect(config.files).toContain("!node_modules/**");
@@ -35,13 +23,43 @@ describe("what is packed", () => {
 
 describe("the app's options", () => {
   test("are found among switches of others", () => {
-    expect(readOptions(["electron", "--inspect=0", ".", "--members", "5", "--lab=/x/y", "--no-sandbox"])).toEqual({ lab: "/x/y", members: 5, published: [] });
-    expect(readOptions(["electron", ".", "--members", "many"])).toEqual({ lab: undefined, members: 3, published: [] });
+    expect(readOptions(["electron", "--inspect=0", ".", "--members", "5", "--lab=/x/y", "--no-sandbox"], 2)).toEqual({
+      lab: "/x/y",
+      members: 5,
+      published: [],
+      files: [],
+    });
+    expect(readOptions(["electron", ".", "--members", "many"], 2)).toEqual({ lab: undefined, members: 3, published: [], files: [] });
   });
 
   test("a port to be opened to others is told clearly, or it is an error", () => {
     const port = { address: undefined, port: 12379, host: "m1", hostPort: 2379 };
-    expect(readOptions(["electron", ".", "--publish", "12379:m1:2379", "--publish=12379:m1:2379"])).toMatchObject({ published: [port, port] });
-    expect(() => readOptions(["electron", ".", "--publish", "2379"])).toThrow("--publish takes [ADDRESS:]PORT:HOST:HOSTPORT, not 2379");
+    expect(readOptions(["electron", ".", "--publish", "12379:m1:2379", "--publish=12379:m1:2379"], 2)).toMatchObject({ published: [port, port] });
+    expect(() => readOptions(["electron", ".", "--publish", "2379"], 2)).toThrow("--publish takes [ADDRESS:]PORT:HOST:HOSTPORT, not 2379");
+  });
+
+  test.each([
+    ["a.db --lab mine b.qlab", ["a.db", "b.qlab"]],
+    ["open a.qrec", ["a.qrec"]],
+    ["start --open a.qrec", ["a.qrec"]],
+    ["--disable-gpu file:///tmp/a%20b.db", ["/tmp/a b.db"]],
+  ])("%s names files", (line, files) => {
+    expect(readOptions(["app", ...line.split(" ")], 1).files).toEqual(files);
+  });
+});
+
+describe("a command line of the installed app", () => {
+  const meant = (line: string) => programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab"].includes(path));
+
+  test.each(["", "start", "--lab sh", "a.db", "open gone.qrec", "--disable-gpu"])("'%s' opens the window", (line) => {
+    expect(meant(line)).toBeUndefined();
+  });
+
+  test.each(["sh -c ls", "--members 1 sh a.db", "lab list", "--help", "--browser", "--port=80", "misspelt"])("'%s' stays in the terminal", (line) => {
+    expect(meant(line)).toEqual({ name: "quorum-lab", args: line.split(" ") });
+  });
+
+  test("may name one of etcd's programs, also behind what an AppImage adds", () => {
+    expect(meant("--no-sandbox etcdctl get a")).toEqual({ name: "etcdctl", args: ["get", "a"] });
   });
 });

@@ -72,7 +72,7 @@ function hex(bytes: Uint8Array): string {
 export function readMember(bytes: Uint8Array<ArrayBuffer>, offset: number, file: string): PackedMember {
   const left = bytes.length - offset;
   const head = bytes.subarray(offset, offset + HEAD);
-  const right = MAGIC.every((byte, at) => at >= head.length || head[at] === byte) && (head.length < 14 || (head[12] === 0x51 && head[13] === 0x4c));
+  const right = beginsAsRecording(head);
   if (!right) throw new RecordingError(file, offset, "a part of a recording (1f 8b 08 04 ... 51 4c)", hex(head.subarray(0, 14)));
   if (left < HEAD + TAIL) throw new RecordingError(file, offset, `at least ${HEAD + TAIL} bytes`, `${left}: the file is cut off`);
   const view = new DataView(bytes.buffer, bytes.byteOffset + offset, left);
@@ -133,4 +133,9 @@ export async function unpack(member: PackedMember, file: string): Promise<string
 export async function pack(text: string): Promise<Uint8Array<ArrayBuffer>> {
   const bytes = new TextEncoder().encode(text);
   return wrapMember(await through(bytes, new CompressionStream("deflate-raw"), Number.POSITIVE_INFINITY), crc32(bytes), bytes.length);
+}
+
+/** As far as these first bytes go. */
+export function beginsAsRecording(head: Uint8Array): boolean {
+  return MAGIC.every((byte, at) => at >= head.length || head[at] === byte) && (head.length < 14 || (head[12] === 0x51 && head[13] === 0x4c));
 }

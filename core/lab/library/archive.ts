@@ -20,6 +20,8 @@ import { ArchiveError, readTar, type TarEntry, writeTar } from "../../hosts/shel
 
 export { ArchiveError };
 export const ARCHIVE_ENDING = ".quorum-lab.tar.gz";
+/** Of the same file, saved in the window: for a double click macOS and Windows look at the last ending alone. */
+export const DOCUMENT_ENDING = ".qlab";
 /** behind the name of a file that is not whole yet */
 const PART = ".part";
 
@@ -98,7 +100,7 @@ function takePart(part: string): number {
 /** Removes what processes left that were killed while they saved a lab. */
 export function sweepParts(folder: string): void {
   for (const name of existsSync(folder) ? readdirSync(folder) : []) {
-    if (!name.endsWith(`${ARCHIVE_ENDING}${PART}`)) continue;
+    if (![ARCHIVE_ENDING, DOCUMENT_ENDING].some((ending) => name.endsWith(ending + PART))) continue;
     const part = join(folder, name);
     const own = lockFileNow(part, "segment");
     if (own === undefined) continue;

@@ -87,6 +87,11 @@ export class LabCatalogue {
     return named[0];
   }
 
+  /** The id of the lab with this name, which is made where there is none. @throws CommandError */
+  findOrCreate(name: string, shape: LabShape): string {
+    return this.ids().find((id) => nameOf(this.folderOf(id)) === name) ?? this.create(name, shape);
+  }
+
   /** @param isRunning of this process; what another one has open is seen by its lock */
   list(isRunning: (id: string) => boolean): Promise<LabEntry[]> {
     const outside = this.outside.flatMap((folder, at) => (isFolder(folder) ? [`~${at + 1}`] : []));
@@ -176,12 +181,12 @@ export class LabCatalogue {
    * One file in the folder of saved labs, or at `path`.
    * @throws CommandError "lab-running" when somebody has the lab open
    */
-  async save(id: string, path?: string): Promise<{ readonly path: string; readonly bytes: number }> {
+  async save(id: string, path?: string, ending = ARCHIVE_ENDING): Promise<{ readonly path: string; readonly bytes: number }> {
     const folder = this.folderOf(id);
     const unlock = lock(folder);
     try {
       const file = readFile(folder, id);
-      const target = path ?? this.savePath(file.name);
+      const target = path ?? this.savePath(file.name, ending);
       if (existsSync(target)) throw failed(`${target} is there already`);
       const bytes = await saveArchive(folder, target, { file, savedAt: this.options.now(), program: this.options.version });
       return { path: target, bytes };
@@ -278,10 +283,10 @@ export class LabCatalogue {
     return [...this.outside.flatMap((folder, at) => (isFolder(folder) ? [`~${at + 1}`] : [])), ...this.ids()];
   }
 
-  private savePath(name: string): string {
+  private savePath(name: string, ending: string): string {
     const day = new Date(this.options.now()).toISOString().slice(0, 10);
     for (let n = 1; n < NAMES_TRIED; n++) {
-      const path = join(this.saved, `${slugOf(name)}-${day}${n === 1 ? "" : `-${n}`}${ARCHIVE_ENDING}`);
+      const path = join(this.saved, `${slugOf(name)}-${day}${n === 1 ? "" : `-${n}`}${ending}`);
       if (!existsSync(path)) return path;
     }
     throw failed(`too many files in ${this.saved}`);

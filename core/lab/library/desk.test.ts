@@ -48,6 +48,17 @@ afterEach(async () => {
 
 const shape: LabShape = { ...LAB_TEMPLATES[0]!.shape, voters: 2 };
 
+it("snapshots that are handed over gather in one lab, each once, and none replaces another", async () => {
+  const ids = new Set<string>();
+  for (const content of ["first", "another"]) {
+    writeFileSync(join(base, "a.db"), content);
+    for (let click = 0; click < 2; click++) ids.add(await desk.takeSnapshot(join(base, "a.db")));
+  }
+  expect([...ids]).toEqual(["opened-snapshots"]);
+  const copies = ["a.db", "a-2.db", "a-3.db"].map((name) => join(catalogue.folderOf("opened-snapshots"), "hosts/m1/root", name));
+  expect(copies.filter((path) => existsSync(path)).map((path) => readFileSync(path, "utf8"))).toEqual(["first", "another"]);
+});
+
 /** A window that keeps what it is told. */
 class TestWindow {
   readonly frames: HostFrame[] = [];
@@ -172,6 +183,7 @@ describe("several labs", () => {
     expect(window.shown).toBe("lab");
     expect(members).toHaveLength(2);
     const { path } = await window.ask<{ path: string }>("labs.save", { id: "~1", stopFirst: true });
+    expect(path).toMatch(/\.qlab$/);
     await window.ask("labs.import", { path, name: "from a file" });
     await window.ask("labs.open", { id, left: "runs" });
     expect(await window.labs()).toEqual({ lab: "running, 0", copy: "running, shown, 1", "from a file": "stopped, 0" });

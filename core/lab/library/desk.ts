@@ -6,7 +6,9 @@ import { CommandError, type LabHosts, type WindowHost } from "../contract/host.t
 import { isPassingLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../contract/labs.ts";
 import type { Lab } from "../lab.ts";
 import type { DrillCommands } from "../contract/drills.ts";
-import { LabFolderError } from "./lab-file.ts";
+import { DOCUMENT_ENDING } from "./archive.ts";
+import { copyToHome } from "./handed-file.ts";
+import { LabFolderError, plainShape } from "./lab-file.ts";
 import type { LabCatalogue } from "./catalogue.ts";
 import { type DrillsHost, isDrillLab, type MakeDrillsHost } from "./drills-host.ts";
 import { type DeskCommand, LabWindow } from "./lab-window.ts";
@@ -22,6 +24,7 @@ export interface DeskOptions {
 
 /** Labs that run at a time: nine members each, with a process of their own each, are many. */
 const RUNNING_MAX = 8;
+const SNAPSHOTS_LAB = "Opened snapshots";
 
 type Args<K extends keyof LabsCommands> = LabsCommands[K]["args"];
 type Reply<K extends keyof LabsCommands> = LabsCommands[K]["reply"];
@@ -71,6 +74,20 @@ export class LabDesk implements LabHosts {
     return window;
   }
 
+  /** Puts a saved lab into the library and starts it. @returns its id @throws CommandError */
+  async takeSavedLab(path: string): Promise<string> {
+    const { id } = await this.options.catalogue.import(path, "");
+    await this.inTurn(id, () => this.start(id));
+    return id;
+  }
+
+  /** Copies a snapshot into the lab that is kept for them, where a restore costs nobody's work. @returns that lab's id @throws CommandError */
+  async takeSnapshot(path: string): Promise<string> {
+    const id = this.options.catalogue.findOrCreate(SNAPSHOTS_LAB, plainShape(1));
+    await this.inTurn(id, async () => copyToHome(path, (await this.start(id)).machine("m1").files));
+    return id;
+  }
+
   async close(): Promise<void> {
     this.closed = true;
     await (await this.drills)?.close();
@@ -94,7 +111,7 @@ export class LabDesk implements LabHosts {
       }
       case "labs.save": {
         const { id, stopFirst } = args as Args<"labs.save">;
-        return (await this.still(id, stopFirst, () => catalogue.save(id))) satisfies Reply<"labs.save">;
+        return (await this.still(id, stopFirst, () => catalogue.save(id, undefined, DOCUMENT_ENDING))) satisfies Reply<"labs.save">;
       }
       case "labs.import": {
         const { path, name: called } = args as Args<"labs.import">;

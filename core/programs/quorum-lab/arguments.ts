@@ -126,6 +126,11 @@ function parse(argv: readonly string[]) {
   }
 }
 
+/** The words that are neither options nor their values, also among options that this program does not know. */
+export function plainWords(argv: readonly string[]): string[] {
+  return parseArgs({ args: [...argv], options: OPTIONS, strict: false }).positionals;
+}
+
 /** @throws UsageError */
 export function readArguments(argv: readonly string[]): Arguments {
   const { values, positionals } = parse(argv);

@@ -1,0 +1,38 @@
+/** A file that a user hands to the app, as by a double click: what it is, and where a snapshot goes. */
+import { statSync } from "node:fs";
+import { copyFile, open, rename, utimes } from "node:fs/promises";
+import { parse } from "node:path";
+import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
+import { CommandError } from "../contract/host.ts";
+import { beginsAsRecording } from "../contract/recording-pack.ts";
+import type { HostFiles } from "../../hosts/shell/world.ts";
+
+const HEAD_BYTES = 80;
+const GZIP = 0x1f8b;
+
+/** By its first bytes: snapshots have no ending of their own. @throws CommandError for any other file; the system's error */
+export async function kindOfFile(path: string): Promise<"recording" | "saved lab" | "snapshot"> {
+  const head = Buffer.alloc(HEAD_BYTES);
+  const file = await open(path, "r");
+  await file.read(head, 0, HEAD_BYTES, 0).finally(() => file.close());
+  if (beginsAsRecording(head)) return "recording";
+  if (head.readUInt16BE(0) === GZIP) return "saved lab";
+  if (!isBadMeta(decodeMetaPage(head))) return "snapshot";
+  throw new CommandError("failed", `${path} is neither a snapshot of etcd, nor a saved lab, nor a recording`);
+}
+
+/** Copies a file into a host's /root, beside others of its name. One that came before, and has the same size and time, is not copied again. */
+export async function copyToHome(path: string, files: HostFiles): Promise<void> {
+  const { name, ext } = parse(path);
+  const { size, mtime } = statSync(path);
+  for (let n = 1; ; n++) {
+    const copy = files.real(`/root/${name}${n === 1 ? "" : `-${n}`}${ext}`);
+    const there = statSync(copy, { throwIfNoEntry: false });
+    if (there?.size === size && there.mtime.getTime() === mtime.getTime()) return;
+    if (there !== undefined) continue;
+    const part = files.real(`/root/${name}.part`);
+    await copyFile(path, part);
+    await utimes(part, mtime, mtime);
+    return rename(part, copy);
+  }
+}

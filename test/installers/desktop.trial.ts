@@ -1,0 +1,165 @@
+/** Every installer in the folder INSTALLERS, or in `out`: installed, used and removed. The tests of one installer follow each other. */
+import { execFile, execFileSync } from "node:child_process";
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { promisify } from "node:util";
+import type { ElectronApplication, Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
+import { asUser, openDesktopApp, userEnvironment } from "../window/desktop-app.ts";
+import { type Installed, installers } from "./install.ts";
+
+interface NetLog {
+  readonly events: readonly { readonly params?: { readonly url?: string; readonly host?: string } }[];
+}
+
+const made = resolve(process.env["INSTALLERS"] ?? "out");
+const found = Object.entries(installers).flatMap(([ending, install]) =>
+  readdirSync(made)
+    .filter((name) => name.endsWith(ending))
+    .map((name) => ({ ending, install, file: join(made, name) })),
+);
+const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
+const onWindows = process.platform === "win32";
+const output = (program: string, ...args: string[]): string => execFileSync(program, args, { encoding: "utf8" });
+
+describe.each(found)("the installer $ending", ({ ending, install, file }) => {
+  const home = mkdtempSync(join(tmpdir(), "quorum lab "));
+  const own = (name: string): string => join(home, name);
+  const isDeb = ending === ".deb";
+  let installed: Installed;
+  let removed = false;
+  let app: ElectronApplication | undefined;
+
+  beforeAll(() => {
+    for (const folder of ["programs", "path"]) mkdirSync(own(folder));
+    if (process.platform === "linux")
+      for (const name of readdirSync("/usr/bin")) if (!name.startsWith("node")) symlinkSync(`/usr/bin/${name}`, own(`path/${name}`));
+    execFileSync("tar", ["-xzf", "-", "--strip-components=2", "released-2b63522/files"], { cwd: home, input: readFileSync("test/released/2b63522.tar.gz") });
+    installed = install(file, own("programs"));
+  });
+  afterEach(async () => {
+    await app?.close();
+    app = undefined;
+  });
+  afterAll(() => {
+    if (!removed) installed.remove();
+    rmSync(home, { recursive: true, force: true, maxRetries: 5 });
+  });
+
+  /** As in a terminal of a machine that has neither node nor a display. @returns what it prints */
+  async function typed(program: string, ...args: string[]): Promise<string> {
+    const env = { ...userEnvironment(home), PATH: own("path"), DISPLAY: "", WAYLAND_DISPLAY: "" };
+    const quoted = (word: string): string => (onWindows ? `"${word}"` : word);
+    return (await promisify(execFile)(quoted(program), args.map(quoted), { cwd: home, env, shell: onWindows })).stdout;
+  }
+
+  async function start(...args: string[]): Promise<Page> {
+    app = await openDesktopApp(installed.app, ["--members=1", ...args], home);
+    app.context().setDefaultTimeout(90_000);
+    return app.firstWindow({ timeout: 90_000 });
+  }
+
+  /** As a file manager does it: the deb has told the desktop of its types, the others are started with the file. */
+  async function doubleClick(name: string): Promise<void> {
+    const [program, ...args] = asUser(isDeb ? ["gio", "open", name] : [installed.app, name]);
+    await promisify(execFile)(program!, args, { cwd: home, env: userEnvironment(home) });
+  }
+
+  async function windowOf(name: string): Promise<Page> {
+    const [page] = await Promise.all([app!.waitForEvent("window", { timeout: 90_000 }), doubleClick(name)]);
+    return page;
+  }
+
+  it("runs a line without node, passwords included, and ends with its code", async () => {
+    const line = "etcdctl put a 1 && etcdctl get a && etcdctl user add ada:word && etcdctl snapshot save mine.db > /dev/null; exit 7";
+    await expect(typed(installed.command, "sh", "--lab", own("kept"), "--members", "1", "-c", line)).rejects.toMatchObject({
+      stdout: "OK\na\n1\nUser ada created\n",
+      code: 7,
+    });
+    copyFileSync(own("kept/hosts/m1/root/mine.db"), own("my snapshot.db"));
+    expect(await typed(installed.command, "--version")).toBe(`quorum-lab ${version}\n`);
+    expect(await typed(installed.command, "drill", "list")).toContain("first-key");
+  });
+
+  it.each([
+    ["etcd", ["--version"], /^etcd Version: 3\.6\./],
+    ["etcdctl", ["version"], /^etcdctl version: 3\.6\./],
+    ["etcdutl", ["snapshot", "status", "my snapshot.db"], /^[0-9a-f]+, 2, /],
+  ])("has %s without node", async (name, args, says) => {
+    const { command, commands } = installed;
+    expect(await (commands === undefined ? typed(command, name, ...args) : typed(join(commands, name), ...args))).toMatch(says);
+  });
+
+  it("opens its window, which asks nobody outside for anything", async () => {
+    // in tests Chromium finds no name, and its log tells of every attempt
+    const page = await start(`--log-net-log=${own("net.json")}`);
+    await page.getByTestId("sentence").getByText("1 of 1 member serves.").waitFor();
+    await page.getByTestId("terminal-input-m1").focus();
+    await page.keyboard.type("etcdctl put a 1\n");
+    await page.getByTestId("terminal").getByText("OK", { exact: true }).waitFor();
+    await app!.close();
+    const { events } = JSON.parse(readFileSync(own("net.json"), "utf8")) as NetLog;
+    expect(events.flatMap(({ params }) => params?.url ?? params?.host ?? [])).toEqual([]);
+  });
+
+  if (isDeb)
+    it("has members, an API server and tools that call loopback alone", async () => {
+      const line = "systemctl start kube-apiserver; until kubectl get namespace default; do sleep 0.3; done; etcdctl put a 1";
+      const traced = ["-f", "--seccomp-bpf", "-e", "trace=connect,sendto,sendmsg,sendmmsg", "-o", own("calls")];
+      await typed("strace", ...traced, installed.command, "sh", "--members", "2", "-c", line);
+      const calls = readFileSync(own("calls"), "utf8").match(/sa_family=AF_INET[^}]*/g)!;
+      expect(calls.length).toBeGreaterThan(0);
+      // port 53: a name server on this machine would ask on
+      expect(calls.filter((call) => !/"(127\.[\d.]+|::1)"/.test(call) || call.includes("htons(53)"))).toEqual([]);
+    });
+
+  it("opens a recording, a snapshot and saved labs, and says what it cannot open", async () => {
+    const recording = await start(own("lab.qrec"));
+    await recording.getByTestId("node-m3").waitFor();
+    // nobody can press the buttons of the system's own dialogs: the first question is refused, the others are agreed to
+    const told = await app!.evaluateHandle(({ dialog }) => {
+      const messages: string[] = [];
+      Object.assign(dialog, { showMessageBox: async ({ message }: { message: string }) => ({ response: messages.push(message) === 1 ? 1 : 0 }) });
+      return messages;
+    });
+
+    const snapshot = await windowOf("my snapshot.db");
+    await snapshot.getByTestId("snapshots").getByText("my snapshot.db").first().waitFor();
+
+    await doubleClick("practice.quorum-lab.tar.gz");
+    await expect.poll(() => told.jsonValue()).toEqual(["Add practice.quorum-lab.tar.gz to your labs and start it?"]);
+    await typed(installed.command, "lab", "create", "gift", "--members", "1");
+    await typed(installed.command, "lab", "save", "gift", "gift.qlab");
+    const gift = await windowOf("gift.qlab");
+    await gift.getByTestId("lab-menu").filter({ hasText: "gift (2)" }).waitFor();
+    expect(await typed(installed.command, "lab", "list")).not.toContain("practice");
+
+    writeFileSync(own("notes.qrec"), "no recording");
+    await doubleClick("notes.qrec");
+    await expect.poll(() => told.jsonValue()).toContain("notes.qrec could not be opened");
+
+    // as macOS hands a file over
+    const [again] = await Promise.all([
+      app!.waitForEvent("window", { timeout: 90_000 }),
+      app!.evaluate((electron, path) => electron.app.emit("open-file", new Event("open-file"), path), own("lab.qrec")),
+    ]);
+    await again.getByTestId("node-m3").waitFor();
+  });
+
+  if (isDeb)
+    it("has a valid entry in the menu, and leaves the databases of other programs alone", () => {
+      expect(output("desktop-file-validate", "/usr/share/applications/quorum-lab.desktop")).toBe("");
+      writeFileSync(own("other.db"), "SQLite format 3\0".padEnd(4096, "\0"));
+      expect(output("gio", "info", "-a", "standard::content-type", own("other.db"))).toContain("sqlite");
+    });
+
+  it("is removed, and the user's labs stay", async () => {
+    const labs = JSON.parse(await typed(installed.command, "lab", "list", "--json")) as readonly { readonly folder: string }[];
+    const files = isDeb ? output("dpkg", "--listfiles", "quorum-lab").match(/^.*quorum-lab.*$/gm)! : [installed.app];
+    installed.remove();
+    removed = true;
+    await expect.poll(() => files.filter((path) => existsSync(path))).toEqual([]);
+    expect(labs.map(({ folder }) => existsSync(join(folder, "lab.json")))).toEqual([true, true, true]);
+  });
+});

@@ -1,0 +1,65 @@
+/** Each kind of installer, installed and removed as docs/install.md tells people to. */
+import { execFileSync } from "node:child_process";
+import { copyFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+
+export interface Installed {
+  /** what a menu starts */
+  readonly app: string;
+  /** `quorum-lab` */
+  readonly command: string;
+  /** the folder with `etcdctl`; an AppImage has none */
+  readonly commands?: string;
+  remove(): void;
+}
+
+const run = (program: string, ...args: string[]): void => void execFileSync(program, args, { stdio: "pipe" });
+const asRoot = (...words: string[]): void => run(process.getuid?.() === 0 ? "env" : "sudo", ...words);
+const onLinux = (folder: string) => ({
+  app: join(folder, "quorum-lab-app"),
+  command: join(folder, "quorum-lab"),
+  commands: join(folder, "resources/commands"),
+});
+
+/** By the ending of the file. `into` is an empty folder, for those that let their user choose. */
+export const installers: Readonly<Record<string, (file: string, into: string) => Installed>> = {
+  ".deb": (file) => {
+    asRoot("apt-get", "-oDPkg::Lock::Timeout=120", "install", "-y", "--reinstall", "--no-install-recommends", file);
+    return { ...onLinux("/opt/quorum-lab"), command: "/usr/bin/quorum-lab", remove: () => asRoot("dpkg", "--purge", "quorum-lab") };
+  },
+  ".tar.gz": (file, into) => {
+    run("tar", "-xzf", file, "-C", into);
+    const folder = join(into, "quorum-lab");
+    const installed = onLinux(folder);
+    return { ...installed, app: installed.command, remove: () => rmSync(folder, { recursive: true }) };
+  },
+  ".AppImage": (file, into) => {
+    const app = join(into, "quorum-lab");
+    copyFileSync(file, app);
+    return { app, command: app, remove: () => rmSync(app) };
+  },
+  ".dmg": (file, into) => {
+    const [volume, bundle] = [join(into, "volume"), join(into, "Quorum Lab.app")];
+    run("hdiutil", "attach", "-nobrowse", "-mountpoint", volume, file);
+    run("ditto", join(volume, "Quorum Lab.app"), bundle);
+    run("hdiutil", "detach", "-force", volume);
+    const commands = join(bundle, "Contents/Resources/commands");
+    return {
+      app: join(bundle, "Contents/MacOS/Quorum Lab"),
+      command: join(commands, "quorum-lab"),
+      commands,
+      remove: () => rmSync(bundle, { recursive: true }),
+    };
+  },
+  ".exe": (file) => {
+    run(file, "/S");
+    const folder = join(process.env["LOCALAPPDATA"]!, "Programs/quorum-lab");
+    const commands = join(folder, "resources/commands");
+    return {
+      app: join(folder, "Quorum Lab.exe"),
+      command: join(commands, "quorum-lab"),
+      commands,
+      remove: () => run(join(folder, "Uninstall Quorum Lab.exe"), "/S"),
+    };
+  },
+};

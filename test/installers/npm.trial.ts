@@ -1,0 +1,44 @@
+/** The npm package from the last commit, on a machine that has built nothing. npm fetches the build tools where its cache lacks them. */
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { afterAll, describe, expect, it } from "vitest";
+import { project, run } from "../packages/npm.ts";
+
+const LINE = ["sh", "-c", "etcdctl put a 1 && etcdctl get a"];
+const ANSWER = "OK\na\n1\n";
+const BUILD_MS = 600_000;
+
+describe.skipIf(process.platform === "win32")("the npm package (needs an npm that starts without a shell)", () => {
+  const home = mkdtempSync(join(tmpdir(), "quorum-lab-npm-"));
+  const url = `git+${pathToFileURL(project).href}`;
+  afterAll(() => rmSync(home, { recursive: true, force: true }));
+
+  const npm = (folder: string, ...args: string[]): string => run("npm", [...args, "--prefer-offline", "--no-audit"], folder, {}, BUILD_MS);
+
+  function installAndAsk(name: string, source: string): string {
+    const folder = join(home, name);
+    mkdirSync(folder);
+    writeFileSync(join(folder, "package.json"), "{}");
+    npm(folder, "install", source);
+    expect(readdirSync(join(folder, "node_modules")).filter((one) => !one.startsWith("."))).toEqual(["quorum-lab"]);
+    return run("npx", ["--offline", "quorum-lab", ...LINE], folder);
+  }
+
+  it("runs a line after `npm pack` in a fresh clone", () => {
+    const clone = join(home, "clone");
+    run("git", ["clone", project, clone], home);
+    const file = npm(clone, "pack").trim().split("\n").at(-1)!;
+    expect(installAndAsk("packed", join(clone, file))).toBe(ANSWER);
+  });
+
+  it("runs a line after an install from git", () => {
+    expect(installAndAsk("from-git", url)).toBe(ANSWER);
+  });
+
+  it("runs a line after a global install from git", () => {
+    npm(home, "install", "-g", "--prefix", join(home, "global"), url);
+    expect(run(join(home, "global/bin/quorum-lab"), LINE, home)).toBe(ANSWER);
+  });
+});
