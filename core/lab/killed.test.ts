@@ -45,7 +45,8 @@ function open(id: string, taken: ReadonlySet<number> = new Set()): Promise<Lab> 
 /** Every file of the lab's hosts, without what is another one in each lab: its addresses, keys and certificates. */
 function contents(id: string): Record<string, string> {
   const folder = catalogue.folderOf(id);
-  const block = blockOf(readLabFile(folder)!.addresses)!;
+  const { addresses } = readLabFile(folder)!;
+  const block = blockOf(addresses)!;
   const found: Record<string, string> = {};
   for (const name of readdirSync(join(folder, "hosts"), { recursive: true }) as string[]) {
     const path = join(folder, "hosts", name);
@@ -54,6 +55,7 @@ function contents(id: string): Record<string, string> {
     found[name] = text
       .replace(/-----BEGIN (.*)-----[^-]+-----END .*-----/g, "$1")
       .replace(/(-data: ).+/g, "$1")
+      .replace(new RegExp(`(?<=[:=])${addresses[0]!.apiserverPort}\\b`, "g"), "6443")
       .replaceAll(`127.0.${block}.`, "127.0.L.");
   }
   return found;
