@@ -3,6 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { afterEach, describe, expect, it } from "vitest";
+import { planPorts } from "../hosts/addresses.ts";
+import { readLabFile, writeLabFile } from "./library/lab-file.ts";
 import type { Clock } from "../ground/platform/clock.ts";
 import { nodeClock } from "../ground/platform/node/clock.ts";
 import { HOST_ADDRESSES } from "../ground/probe/channel.ts";
@@ -196,6 +198,16 @@ describe("a lab", () => {
     expect(config).toContain(`advertise-client-urls: http://${now[0]}:2379`);
     expect(config).toContain(`initial-advertise-peer-urls: http://${before[0]}:2380`);
     expect(again.lab.hosts[0]!.addressBook.resolve({ host: before[1]!, port: 2380 })).toEqual({ host: now[1], port: 2380 });
+  });
+  it("stays on 127.0.0.1 when its members know each other by ports of that address", async () => {
+    const { lab, folder } = await make();
+    await lab.close();
+    const { hosts } = await planPorts(lab.world.hostNames(), []);
+    writeLabFile(folder, { ...readLabFile(folder)!, original: hosts, addresses: hosts, copied: true });
+    const book = (await make(folder)).lab.hosts[0]!.addressBook;
+    expect(book.resolve({ host: "127.0.0.1", port: hosts[1]!.peerPort })).toEqual(book.resolve({ host: "m2", port: 2380 }));
+    const ports = ["m1", "m2"].flatMap((host) => [2379, 2381].map((port) => book.resolve({ host, port }).port));
+    expect(new Set(ports).size).toBe(4);
   });
   it("ends every member when it is closed", async () => {
     const { lab, members } = await make();

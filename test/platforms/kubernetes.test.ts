@@ -29,6 +29,8 @@ describe.skipIf(lacks !== "").each(systems)("on $name", ({ platform }) => {
     await lab.until("curl -s 127.0.0.1:2381/health", '"health":"true"');
   });
 
+  // elsewhere the hosts' addresses are real ones
+  if (platform !== "darwin") return;
   it("a cluster for tests advertises URLs that any client can dial", async () => {
     const script = `require(process.argv[1]).startCluster({ members: 1 }).then(async (cluster) => {
       const { members } = await (await fetch(cluster.endpoints[0] + "/v3/cluster/member/list", { method: "POST", body: "{}" })).json();

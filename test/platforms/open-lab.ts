@@ -55,7 +55,7 @@ export class OpenLab {
 
   /** Types a line again until it says that. */
   async until(line: string, says: RegExp | string): Promise<void> {
-    await vi.waitFor(async () => expect(await this.type(line)).toMatch(says), { ...PATIENT, interval: 300 });
+    await vi.waitFor(async () => expect(await this.type(line)).toMatch(says), { ...PATIENT, interval: 500 });
   }
 
   async leader(): Promise<string> {

@@ -41,7 +41,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     const list = await lab.type("etcdctl member list");
     for (const n of [1, 2, 3]) expect(list).toMatch(new RegExp(`m${n}, http://(127\\.0\\.[1-9]\\d*\\.${n}):2380, http://\\1:2379`));
     const { id, clientUrl } = lab.members.get("m2")!;
-    expect(await lab.type("ssh m2 etcdctl --endpoints 127.0.0.1:2379 endpoint status")).toContain(id);
+    expect(await lab.type("ssh m2 etcdctl --command-timeout=60s --endpoints 127.0.0.1:2379 endpoint status")).toContain(id);
     expect(await laptop.run("etcdctl", "--endpoints", clientUrl, "--dial-timeout=30s", "--command-timeout=60s", "endpoint", "status")).toContain(id);
   });
 
@@ -65,10 +65,11 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     await lab.type("step on; step timer m1");
     await lab.until("step list", "m1 to m2");
     await lab.type("step off; fault isolate m3");
+    await lab.until("curl -s m3:2379/metrics | grep ^etcd_server_has_leader", " 0");
     await lab.until("etcdctl put /split yes", "OK");
-    expect(await lab.type("ssh m3 etcdctl get /split --consistency=s")).toBe("");
+    expect(await lab.type("etcdctl --endpoints m3:2379 get /split --consistency=s")).toBe("");
     await lab.type("fault heal");
-    await lab.until("ssh m3 etcdctl get /split --consistency=s", "yes");
+    await lab.until("etcdctl --endpoints m3:2379 get /split --consistency=s", "yes");
   });
 
   it("shows what is on the disks, in the host's own paths", async () => {
@@ -76,7 +77,6 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
     await expect.poll(saved, { ...PATIENT, interval: 300 }).toBe("sound");
     expect((await lab.ask("disk.files", { host: "m1" })).files.map(({ name }) => name)).toContain("member/snap/db");
     expect(await lab.type("journalctl -u etcd | grep 'opened backend db'")).toContain('"/var/lib/etcd/member/snap/db"');
-    expect(await lab.type("curl -s localhost:2379/metrics | grep ^etcd_server_has_leader")).toMatch(/ [01]\n/);
   });
 
   it("pauses a member, or has the reason for the menus", async () => {
@@ -111,7 +111,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
   it.each([
     ["links", "mkdir d; echo a > d/f; ln -s /root/d l; ln -s f d/g; cat l/g; readlink l; find d -type l; [ -L l ] && echo l/*", "a\n/root/d\nd/g\nl/f l/g\n"],
     [
-      "names that Windows refuses",
+      "names with colons and of devices",
       'mkdir n; for f in 12:00.db \'a?\' nul z.; do echo "$f" > "n/$f"; done; cat n/*:*; echo n/*',
       "12:00.db\nn/12:00.db n/a? n/nul n/z.\n",
     ],

@@ -2,7 +2,7 @@
  * A unit's command that is no program of the lab's own: a script, or a line of shell. It runs in the lab's shell on its host,
  * without what a login shell would bring along, as systemd and cron run it.
  */
-import { mayRun } from "../files/may-run.ts";
+import { mayRun } from "../shell/may-run.ts";
 import { quote } from "../shell/language/quote.ts";
 import { ShellSession } from "../shell/shell-session.ts";
 import { noInput, type ShellTerminal } from "../shell/terminal.ts";

@@ -1,5 +1,5 @@
 /** which: where a program lies that a name starts. */
-import { mayRun } from "../../files/may-run.ts";
+import { mayRun } from "../may-run.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 
 const which: ShellCommand = async (io, shell) => {

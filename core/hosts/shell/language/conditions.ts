@@ -1,5 +1,5 @@
 /** What can be asked of files, texts and numbers: the operators of `[[ ]]` and of `test`. */
-import { mayRun } from "../../files/may-run.ts";
+import { mayRun } from "../may-run.ts";
 import { storedName } from "../../../ground/platform/node/file-names.ts";
 import type { IFileSystem } from "just-bash";
 import type { HostFiles } from "../world.ts";

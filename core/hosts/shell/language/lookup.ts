@@ -1,5 +1,5 @@
 /** Which program a command's name means: one of the lab's, or a file that somebody wrote. */
-import { mayRun } from "../../files/may-run.ts";
+import { mayRun } from "../may-run.ts";
 import type { Program } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { HostFiles } from "../world.ts";
