@@ -116,6 +116,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
       "12:00.db\nn/12:00.db n/a? n/nul n/z.\n",
     ],
     ["both in archives", "tar cf t.tar d n; rm -r d n; tar xf t.tar; tar tf t.tar | grep :; cat n/nul; readlink d/g", "n/12:00.db\nnul\nf\n"],
+    ["copies between hosts", "scp -q n/z. m2:/tmp/; rsync -a n/nul m2:/tmp/new/; ssh m2 cat /tmp/z. /tmp/new/nul", "z.\nnul\n"],
     ["scripts", "echo 'echo ran' > s; chmod +x s; ./s", "ran\n"],
     ["units that are enabled or masked", "systemctl mask cron &> /dev/null; systemctl is-enabled etcd; systemctl is-enabled cron", "enabled\nmasked\n"],
   ])("has %s", async (_, line, says) => {

@@ -1,5 +1,6 @@
 /** rsync within a host and between two: only what differs in size or time is copied; a slash behind a source means what is in it. */
-import { join, posix } from "node:path";
+import { dirname, join, posix } from "node:path";
+import { storedName } from "../../../ground/platform/node/file-names.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { patternOf } from "./find/file.ts";
 import { isFolder, locate, type Place } from "./remote-place.ts";
@@ -128,7 +129,7 @@ const rsync: ShellCommand = (io, shell) => {
 
   const into = isFolder(target.real) || places.length > 1 || target.path.endsWith("/") || places.some((one) => isFolder(one.real));
   if (into && !isFolder(target.real)) {
-    const parent = posix.dirname(target.real);
+    const parent = dirname(target.real);
     if (!isFolder(parent) && !options.has("mkpath"))
       return fail(11, "error in file IO", `rsync: [Receiver] mkdir "${target.host.files.shown(target.real)}" failed: No such file or directory (2)`);
     lines.push(`created directory ${target.path.replace(/\/$/, "")}`);
@@ -145,7 +146,7 @@ const rsync: ShellCommand = (io, shell) => {
       if (times && !dry) utimesSync(target.real, own.atime, own.mtime);
     } else {
       const name = posix.basename(source.path);
-      copy(source.real, into ? join(target.real, name) : target.real, name);
+      copy(source.real, into ? join(target.real, storedName(name)) : target.real, name);
     }
   }
   if ((options.has("verbose") || options.has("progress") || options.has("P")) && !options.has("quiet")) {

@@ -1,4 +1,5 @@
 /** scp between the hosts of a lab, files and (with -r) folders: `scp m2:/root/a.db .`, `scp a.db m1:/root/ m3:/tmp`-like lists of sources. */
+import { dirname } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { isFolder, locate, type Place } from "./remote-place.ts";
@@ -46,7 +47,7 @@ function copy(source: Place, target: Place, recursive: boolean, io: ProgramIo): 
     return false;
   }
   const real = isFolder(target.real) ? target.host.files.real(name, target.host.files.shown(target.real)) : target.real;
-  const folder = real.slice(0, real.lastIndexOf("/"));
+  const folder = dirname(real);
   if (!isFolder(folder)) {
     if (!recursive) {
       io.stderr.write(`scp: ${target.path}: No such file or directory\n`);

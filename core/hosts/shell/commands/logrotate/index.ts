@@ -1,5 +1,5 @@
 /** logrotate: old logs are kept for a while, packed, and taken away. Nobody calls it by himself here: cron or a timer does, as on a real host. */
-import { posix } from "node:path";
+import { dirname, posix } from "node:path";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { fileError } from "../../../../programs/text/file-errors.ts";
 import { filesOf } from "../../language/globs.ts";
@@ -130,7 +130,7 @@ async function logrotate(call: Tool): Promise<number> {
   run.say(`Reading state from file: ${call.value("s") ?? STATE}\n\nHandling ${blocks.length} logs`);
   for (const block of blocks) await run.rotate(block);
   if (!call.has("d")) {
-    mkdirSync(posix.dirname(file), { recursive: true });
+    mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, stateText(state));
   }
   return run.failed ? 1 : 0;
