@@ -97,7 +97,8 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     await page.getByTestId("sentence").getByText("1 of 1 member serves.").waitFor();
     await page.getByTestId("terminal-input-m1").focus();
     await page.keyboard.type("etcdctl put a 1\n");
-    await page.getByTestId("terminal").getByText("OK", { exact: true }).waitFor();
+    // a moment later the line is there twice: drawn, and for screen readers
+    await page.getByTestId("terminal").getByText("OK", { exact: true }).first().waitFor();
     await app!.close();
     const { events } = JSON.parse(readFileSync(own("net.json"), "utf8")) as NetLog;
     expect(events.flatMap(({ params }) => params?.url ?? params?.host ?? [])).toEqual([]);
