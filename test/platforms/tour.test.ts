@@ -115,6 +115,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
       'mkdir n; for f in 12:00.db \'a?\' nul z.; do echo "$f" > "n/$f"; done; cat n/*:*; echo n/*',
       "12:00.db\nn/12:00.db n/a? n/nul n/z.\n",
     ],
+    ["names with backslashes", String.raw`echo in > '..\..\..\x'; cat '..\..\..\x'; rm '..\..\..\x'`, "in\n"],
     ["both in archives", "tar cf t.tar d n; rm -r d n; tar xf t.tar; tar tf t.tar | grep :; cat n/nul; readlink d/g", "n/12:00.db\nnul\nf\n"],
     ["copies between hosts", "scp -q n/z. m2:/tmp/; rsync -a n/nul m2:/tmp/new/; ssh m2 cat /tmp/z. /tmp/new/nul", "z.\nnul\n"],
     ["scripts", "echo 'echo ran' > s; chmod +x s; ./s", "ran\n"],

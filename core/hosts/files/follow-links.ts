@@ -2,7 +2,7 @@
  * A path of a tree whose folders lie somewhere else, resolved name by name. Links are followed in the tree's own names, so that
  * nothing which a user or a program writes there can lead out of it.
  */
-import { posix } from "node:path";
+import { posix, sep } from "node:path";
 import { lstatSync, readlinkSync } from "../../ground/platform/node/links.ts";
 
 const LINKS_MAX = 40;
@@ -20,7 +20,7 @@ export interface Places {
 
 /** @returns the real path of what `name` leads to, whether it is there or not */
 export function followLinks(name: string, cwd: string, places: Places): string {
-  let pending = posix.resolve("/", cwd, name.replaceAll("\\", "/")).split("/").filter(Boolean);
+  let pending = posix.resolve("/", cwd, name.replaceAll(sep, "/")).split("/").filter(Boolean);
   let done: string[] = [];
   let links = 0;
   while (pending.length > 0) {
@@ -37,7 +37,7 @@ export function followLinks(name: string, cwd: string, places: Places): string {
       continue;
     }
     if (++links > LINKS_MAX) throw new TreePathError(`too many levels of symbolic links: ${name}`);
-    const seen = places.shown(target).replaceAll("\\", "/");
+    const seen = places.shown(target).replaceAll(sep, "/");
     if (seen.startsWith("/")) done = [];
     pending = [...seen.split("/").filter(Boolean), ...pending];
   }

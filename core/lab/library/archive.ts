@@ -190,8 +190,11 @@ async function readManifest(entries: Entries): Promise<Manifest> {
 
 function checkPath(path: unknown): asserts path is string {
   const parts = typeof path === "string" ? path.split("/") : [];
-  const wrong = (part: string): boolean => part === "" || part === "." || part === ".." || part.length > 255 || /[\\\0]/.test(part) || /^[A-Za-z]:/.test(part);
-  if (parts.length === 0 || parts.some(wrong)) throw new ArchiveError(`${String(path).slice(0, 200)}: a path that leads out of the lab`);
+  const wrong = (part: string): boolean => part === "" || part === "." || part === ".." || part.length > 255 || part.includes("\0");
+  // a host's files may have any name of Linux: `storedPath` keeps Windows from reading a folder or a drive into it
+  const ofTheLab = parts[0] === "hosts" ? parts.slice(0, 2) : parts;
+  if (parts.length === 0 || parts.some(wrong) || ofTheLab.some((part) => /\\|^[A-Za-z]:/.test(part)))
+    throw new ArchiveError(`${String(path).slice(0, 200)}: a path that leads out of the lab`);
 }
 
 /** First up, then down: such a target leads where its text says, whatever links stand on the way, each of which is such a one too. */
@@ -201,7 +204,7 @@ function checkLink(path: string, target: unknown): void {
   const up = parts.findIndex((part) => part !== "..") < 0 ? parts.length : parts.findIndex((part) => part !== "..");
   // hosts/NAME stays above
   const inTree = path.startsWith("hosts/") && depth >= 2 && up <= depth - 2;
-  const down = parts.slice(up).every((part) => part !== ".." && part !== "" && !/[\\\0]/.test(part) && !/^[A-Za-z]:/.test(part));
+  const down = parts.slice(up).every((part) => part !== ".." && part !== "" && !part.includes("\0"));
   if (!inTree || !down || parts.length === 0) throw new ArchiveError(`${path}: a link that leads out of its host`);
 }
 

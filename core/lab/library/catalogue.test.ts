@@ -235,6 +235,15 @@ describe("a saved lab", () => {
     expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
   });
 
+  it.each(["a:b", "mnt-etcd\\x2ddata.mount", "..\\..\\x"])("comes back with a file named %s, and a link to it", async (name) => {
+    const id = furnished("odd");
+    const home = (lab: string): string => join(catalogue.folderOf(lab), "hosts/m1/root");
+    writeFileSync(join(home(id), name), "kept");
+    symlinkSync(name, join(home(id), "link"));
+    const opened = await catalogue.import((await catalogue.save(id)).path, "");
+    expect([name, "link"].map((one) => readFileSync(join(home(opened.id), one), "utf8"))).toEqual(["kept", "kept"]);
+  });
+
   it("keeps owners and modes, also of a copy and under a strict umask", async () => {
     const onHost = <T>(id: string, work: (folder: string) => T): T => {
       const tree = new HostTree(join(catalogue.folderOf(id), "hosts/m1"));

@@ -52,7 +52,7 @@ function innerTarget(folder: string, path: string, target: string): string | und
   if (hosts !== "hosts" || host === undefined || below.length === 0) return undefined;
   const root = join(folder, hosts, host);
   const inside = target === root ? "/" : target.startsWith(root + sep) ? target.slice(root.length) : target;
-  const place = posix.resolve("/", posix.dirname(below.join("/")), inside.replaceAll("\\", "/"));
+  const place = posix.resolve("/", posix.dirname(below.join("/")), inside.replaceAll(sep, "/"));
   return posix.relative(posix.join("/", posix.dirname(below.join("/"))), place) || ".";
 }
 

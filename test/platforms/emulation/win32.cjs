@@ -6,7 +6,7 @@ const { disguise, failure, guard, locked, real, wrap } = require("./disguise.cjs
 
 guard(["symlink"], () => "EPERM");
 
-const isRefused = (path) => typeof path === "string" && /[<>:"|?*]|[^./][. ](\/|$)|\/(con|prn|aux|nul|com\d|lpt\d)([./]|$)/i.test(path);
+const isRefused = (path) => typeof path === "string" && /[<>:"|?*\\]|[^./][. ](\/|$)|\/(con|prn|aux|nul|com\d|lpt\d)([./]|$)/i.test(path);
 guard(["open", "writeFile", "appendFile", "mkdir"], (path) => isRefused(path) && "ENOENT");
 guard(["rename", "copyFile", "link"], (_, to) => isRefused(to) && "ENOENT");
 

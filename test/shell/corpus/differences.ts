@@ -9,7 +9,6 @@ export interface Difference {
 
 export const differences: readonly Difference[] = [
   { topic: "archives", title: "xz and bzip2", reason: "hosts of a lab have gzip only, and say so" },
-  { topic: "checksums", title: "a name with a backslash", reason: "a backslash parts folders, so that a lab opens on Windows too" },
   { topic: "functions", title: "type tells what a name is", reason: "functions are shown as they were written" },
   { topic: "functions", title: "shown by declare", reason: "functions are shown as they were written" },
   { topic: "json", title: "a table", reason: "the library's jq quotes fewer fields" },

@@ -7,7 +7,7 @@ import { join } from "node:path";
 const isWindows = process.platform === "win32";
 const TWINS = 0xf0_00;
 /** Forbidden characters, a dot or blank at the end, and the first letter of a device's name. */
-const REFUSED = /[<>:"|?*]|[^ -\uffff]|[. ]$|^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))./gi;
+const REFUSED = /[<>:"|?*\\]|[^ -\uffff]|[. ]$|^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))./gi;
 
 export function storedName(name: string): string {
   return isWindows && name !== "." && name !== ".." ? name.replace(REFUSED, (one) => String.fromCharCode(TWINS + one.charCodeAt(0))) : name;
