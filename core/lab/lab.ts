@@ -40,6 +40,7 @@ import { PastKeys } from "./recording/past-keys.ts";
 import { type PublishedPort, PublishedPorts } from "./published-ports.ts";
 import { Registry } from "./registry/registry.ts";
 import { Observation } from "./observed/observation.ts";
+import { refuseLaterSideFiles } from "./side-files.ts";
 import { Snapshots } from "./snapshots/snapshots.ts";
 import { Telemetry, type TelemetryEvents } from "./observed/telemetry.ts";
 
@@ -86,6 +87,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
   const unlock = lockLab(options.folder);
   try {
     const known = readLabFile(options.folder);
+    refuseLaterSideFiles(options.folder);
     const opened = known !== undefined && known.addresses.length > 0 ? known : undefined;
     const shape = known === undefined ? wanted : (known.shape ?? plainShape(known.addresses.length));
     const createdAt = known?.createdAt ?? options.clock.now();

@@ -13,11 +13,11 @@ To make users count: add those that are missing (useradd), give them their files
 
 /** @param file where the owners are kept */
 export function openOwners(tree: HostTree, file: string): Owners {
-  const isFirst = (statSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0;
-  if (isFirst && namesUsers(tree)) replaceFile(tree.real(ALL_ROOT), NOTE);
   const owners = new Owners(tree.root, file);
+  const isFirst = owners.isNew();
+  if (isFirst && namesUsers(tree)) replaceFile(tree.real(ALL_ROOT), NOTE);
   owners.compact();
-  // /tmp comes last: its mode is the first line of the file
+  // /tmp comes last: its mode is the first entry of the file
   for (const [folder, mode] of Object.entries(isFirst ? { "/root": 0o700, "/tmp": 0o1777 } : {})) {
     mkdirSync(tree.real(folder), { recursive: true });
     chmodSync(tree.real(folder), mode);

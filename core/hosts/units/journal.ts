@@ -4,6 +4,7 @@ import { dirname } from "node:path";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import type { JournalDesk, JournalLine } from "../shell/world.ts";
 
+export const JOURNAL_VERSION = 1;
 const LINES_IN_MEMORY = 4000;
 const FILE_BYTES_MAX = 2 * 1024 * 1024;
 const LINE_CHARS_MAX = 8192;
@@ -11,7 +12,7 @@ const FLUSH_MS = 200;
 
 export class Journal implements JournalDesk {
   private lines: JournalLine[];
-  private pending: string[] = [];
+  private pending: JournalLine[] = [];
   private timer: Timer | undefined;
   private bytes: number;
   private readonly listeners = new Set<(line: JournalLine) => void>();
@@ -31,7 +32,7 @@ export class Journal implements JournalDesk {
     const line: JournalLine = { at: this.clock.now(), unit, pid, text: kept, ...(tag !== undefined && { tag }) };
     this.lines.push(line);
     if (this.lines.length > LINES_IN_MEMORY * 1.25) this.lines = this.lines.slice(-LINES_IN_MEMORY);
-    this.pending.push(`${JSON.stringify(line)}\n`);
+    this.pending.push(line);
     if (!this.closed) this.timer ??= this.clock.after(FLUSH_MS, () => this.flush());
     for (const listener of this.listeners) listener(line);
   }
@@ -60,12 +61,15 @@ export class Journal implements JournalDesk {
     this.timer?.cancel();
     this.timer = undefined;
     if (this.pending.length === 0) return;
-    const text = this.pending.join("");
+    const lines: object[] = this.pending;
     this.pending = [];
     if (this.bytes > FILE_BYTES_MAX) {
       renameSync(this.file, `${this.file}.1`);
       this.bytes = 0;
     }
+    // in a line of its own, earlier releases would show the version as something that a unit said
+    if (this.bytes === 0) lines[0] = { version: JOURNAL_VERSION, ...lines[0] };
+    const text = lines.map((line) => `${JSON.stringify(line)}\n`).join("");
     appendFileSync(this.file, text);
     this.bytes += Buffer.byteLength(text);
   }
@@ -78,7 +82,8 @@ function load(file: string): JournalLine[] {
   for (const text of readFileSync(file, "utf8").split("\n")) {
     if (!text.endsWith("}")) continue;
     try {
-      lines.push(JSON.parse(text) as JournalLine);
+      const { version: _, ...line } = JSON.parse(text) as JournalLine & { version?: number };
+      lines.push(line);
     } catch (error) {
       if (!(error instanceof SyntaxError)) throw error;
     }

@@ -27,6 +27,8 @@ interface Kept {
   readonly undo: readonly Undo[];
 }
 
+export const FAULTS_FILE = "file-faults.json";
+export const FAULTS_VERSION = 1;
 const WAL_FOLDER = "member/wal";
 
 const damages: Readonly<Record<FileFaultKind, Damage>> = catalogue;
@@ -43,7 +45,7 @@ export class FileFaults {
     private readonly now: () => number,
   ) {
     this.folder = realpathSync.native(folder);
-    this.path = join(this.folder, "file-faults.json");
+    this.path = join(this.folder, FAULTS_FILE);
     if (!existsSync(this.path)) return;
     for (const kept of JSON.parse(readFileSync(this.path, "utf8")) as Kept[]) this.kept.set(kept.fault.id, kept);
     this.count = Math.max(0, ...[...this.kept.keys()].map((id) => Number(id.split(":").at(-1))));
@@ -141,7 +143,8 @@ export class FileFaults {
   }
 
   private save(): void {
-    replaceFile(this.path, `${JSON.stringify([...this.kept.values()], null, 2)}\n`);
+    const records = [...this.kept.values()].map((kept) => ({ version: FAULTS_VERSION, ...kept }));
+    replaceFile(this.path, `${JSON.stringify(records, null, 2)}\n`);
   }
 
   private below(real: string): string {

@@ -2,7 +2,7 @@
  * Who owns the files of a lab's host. On the disk they all belong to whoever runs the lab, who need not be root and must always get at
  * them; so owners, and modes that the disk cannot have, stand in a file beside the tree. What is not listed is root's.
  *
- * It is a log of JSON lines, `[path, {uid, gid, mode}]` or `[path, null]`, of which the last for a path counts. The lab and the host's
+ * Below its version it is a log of JSON lines, `[path, {uid, gid, mode}]` or `[path, null]`, of which the last for a path counts. The lab and the host's
  * etcd both append to it, and each reads it again when the other has. Paths are the host's own, so it holds for a copy of the lab too.
  */
 import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
@@ -20,6 +20,8 @@ export interface Ownership {
 
 type Line = readonly [path: string, ownership: Ownership | null];
 
+export const OWNERS_VERSION = 1;
+const HEADING = JSON.stringify({ version: OWNERS_VERSION });
 const VARIABLE = "QUORUM_LAB_USER";
 const trees = new Map<string, Owners>();
 
@@ -78,10 +80,15 @@ export class Owners {
     this.append(this.below(path).map(([key]) => [key, null]));
   }
 
+  /** Whether no owner or mode was ever written down. */
+  isNew(): boolean {
+    return this.read().size <= HEADING.length;
+  }
+
   /** Makes the file, or drops the lines that no longer count; while no other process has it. */
   compact(): void {
-    const text = textOf([...this.read().table]);
-    if (this.size > 0 && Buffer.byteLength(text) === this.size) return;
+    const text = HEADING + textOf([...this.read().table]);
+    if (Buffer.byteLength(text) === this.size) return;
     mkdirSync(dirname(this.file), { recursive: true });
     replaceFile(this.file, text);
     this.size = Buffer.byteLength(text);
@@ -119,7 +126,10 @@ export class Owners {
     const bytes = readFileSync(this.file);
     this.size = bytes.length;
     this.table.clear();
-    for (const line of bytes.toString().split("\n").filter(Boolean)) {
+    for (const line of bytes
+      .toString()
+      .split("\n")
+      .filter((one) => one.startsWith("["))) {
       try {
         this.take(JSON.parse(line) as Line);
       } catch {

@@ -1,0 +1,44 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { nodeClock } from "../ground/platform/node/clock.ts";
+import { statSync } from "../ground/platform/rights/fs.ts";
+import { FileFaults } from "./faults/file-faults.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { fakeMembers } from "./testing/fake-members.ts";
+
+let folder: string;
+const open = (): Promise<Lab> =>
+  createLab({ folder, name: "lab", members: 1, version: "0", clock: nodeClock, spawnMember: fakeMembers().spawn, etcdProgram: "/nowhere/etcd", programs: {} });
+const read = (name: string): string => readFileSync(join(folder, name), "utf8");
+
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), "quorum-side-files-"));
+  const lab = await open();
+  const host = lab.hosts[0]!;
+  mkdirSync(host.files.real("/var/lib/etcd/member"), { recursive: true });
+  host.journal.add("cron", 1, "kept");
+  await new FileFaults(folder, Date.now).damage(host, "data-deleted");
+  await lab.close();
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+describe.each(["journal/m1.jsonl", "owners/m1.jsonl", "file-faults.json"])("%s", (name) => {
+  it("of a later release is refused by name, and the lab stays as it is", async () => {
+    writeFileSync(join(folder, name), read(name).replace(/(?<="version": ?)1/, "2"));
+    const before = [read(name), read("lab.json")];
+    await expect(open()).rejects.toThrow(`${join(folder, name)} was written by a later release of Quorum Lab: it has version 2`);
+    expect([read(name), read("lab.json")]).toEqual(before);
+  });
+
+  it("opens without a version, as earlier releases wrote it", async () => {
+    writeFileSync(join(folder, name), read(name).replace(/\{"version":1\}|"version": ?1,/, ""));
+    expect(read(name)).not.toContain('"version"');
+    const lab = await open();
+    const host = lab.hosts[0]!;
+    const found = [host.journal.last("cron")?.text, statSync(host.files.real("/tmp")).mode & 0o7777, new FileFaults(folder, Date.now).list().length];
+    await lab.close();
+    expect(found).toEqual(["kept", 0o1777, 1]);
+  });
+});
