@@ -217,7 +217,7 @@ for e in '1 +' '1 2' '(1' '1)' 'a b' '5 = 3' '1 ? 2' '09' '2#3' '1 % 0' '2 ** -1
 ### the code of let, double parentheses and expr
 let 'x = 0'; echo "$?"; let 'x = 0' 'y = 2'; echo "$?"; ((x = 0)); echo "$?"; expr 0 > /dev/null; echo "$?"; expr a : b > /dev/null; echo "$?"
 ### jobs that write while the script goes on
-{ sleep 0.05; echo second; } & echo first; wait; echo third
+{ until [ -e go ]; do sleep 0.01; done; echo second; } & echo first; touch go; wait; echo third
 ### wait for one that has ended long ago
 (exit 6) & p=$!; sleep 0.05; (exit 7) & wait $!; echo "$?"; wait "$p"; echo "$?"; wait "$p"; echo "$?"
 ### wait -n in a loop

@@ -29,9 +29,9 @@ for m in m1 m2 m3; do echo "from $m" > "$m.out" & done
 wait
 cat m?.out
 ### wait for the next one
-(sleep 0.3; exit 1) & (exit 5) &
+(until [ -e go ]; do sleep 0.01; done; exit 1) & (exit 5) &
 wait -n; echo "code $?"
-wait
+touch go; wait
 ### wait for something that is no child
 wait 99999999
 echo "code $?"
@@ -70,12 +70,12 @@ sleep 0.1 & disown
 jobs | wc -l
 ### an answer waited for
 (sleep 0.1; touch ready) &
-for _ in 1 2 3 4 5 6 7 8 9 10; do [ -e ready ] && break; sleep 0.05; done
+for _ in {1..200}; do [ -e ready ] && break; sleep 0.05; done
 [ -e ready ] && echo ready
 wait
 ### the main script ends before the job
-{ sleep 0.1; echo late; } &
-echo early
+{ until [ -e go ]; do sleep 0.01; done; sleep 0.1; echo late; } &
+echo early; touch go
 ### a pid file
 sleep 20 & echo $! > app.pid
 kill "$(cat app.pid)" && rm app.pid

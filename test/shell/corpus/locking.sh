@@ -17,11 +17,11 @@ flock -u 9
   echo "inside"
 ) 200> block.lock
 ### flock gives up with a code of one's own
-flock l -c 'touch held; sleep 0.3' &
+flock l -c 'touch held; until [ -e go ]; do sleep 0.01; done' &
 until [ -e held ]; do sleep 0.02; done
 flock -n -E 75 l echo never; echo "code $?"
 flock -w 0.05 l echo never; echo "code $?"
-wait; flock -n l echo now; rm held
+touch go; wait; flock -n l echo now; rm held
 ### flock with a whole line
 flock l -c 'echo "a line" | tr a-z A-Z'
 ### only one of the script at a time
@@ -81,9 +81,9 @@ flock; echo "code $?"; flock l; echo "code $?"; flock 9; echo "code $?"; flock n
 flock l -c; echo "code $?"; flock -n; echo "code $?"; flock -w x l true; echo "code $?"; flock -z l true; echo "code $?"
 ### the lock goes with the last who has the file open
 exec 9> l; flock 9
-sleep 0.3 & exec 9>&-
+sleep 20 & exec 9>&-
 flock -n l echo never || echo "the job still has it"
-wait; flock -n l echo free
+kill $!; wait; flock -n l echo free
 ### the lock ends with the subshell
 (flock -n 9 || exit 1; echo inside) 9> l; (flock -n 9 || exit 1; echo "inside again") 9> l
 { flock 9; flock -n l echo never || echo held; } 9> l; flock -n l echo free

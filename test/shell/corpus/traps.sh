@@ -88,11 +88,11 @@ trap 'kill "$pid" 2> /dev/null; echo stopped' EXIT
 echo started
 ### wait is cut short by a signal
 trap 'echo usr1' USR1
-(sleep 0.1; kill -USR1 $$) &
-sleep 20 &
-wait $!
+sleep 20 & long=$!
+(sleep 1; kill -USR1 $$) &
+wait $long
 echo "code $(($? > 128))"
-kill $!
+kill $long
 ### the last trap counts
 trap 'echo one' EXIT
 trap 'echo two' EXIT
