@@ -3,11 +3,13 @@
  * because whoever reads a long log reads its last lines.
  */
 import { readFileSync } from "node:fs";
-import { relative } from "node:path";
+import { join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 
 /** Lines of an error that are told at the end; all of it stands further up. */
 const ERROR_LINES = 6;
+/** Each of its tests is one script. */
+const CORPUS = join("test", "shell", "same-as-bash.test.ts");
 
 function shortened(message) {
   const lines = stripVTControlCharacters(message)
@@ -77,6 +79,8 @@ export class Outcome {
     for (const name of skipped) console.log(`skipped: ${name}`);
     for (const { file, failure } of failed)
       console.log(`failed${this.#unsteady.has(failure) ? " beside others, not by itself" : ""}: ${file}: ${failure.name}\n    ${failure.why}`);
+    const corpus = this.#files.get(CORPUS)?.passed;
+    if (corpus !== undefined) console.log(`${corpus} scripts of the corpus ran beside real bash as they should`);
     console.log(`${passed} passed, ${failed.length} failed, ${skipped.length} skipped`);
     return failed.length === 0;
   }

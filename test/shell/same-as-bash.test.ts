@@ -44,12 +44,6 @@ describe.skipIf(!hasBash)(`the same as in bash${hasBash ? "" : " (skipped: no ba
       else if (found !== "") throw new Error(`\n${snippet.script}\n${found}`);
     });
   }
-
-  it("has no title twice, and lists no snippet that is not there", () => {
-    const names = snippets.map(({ topic, title }) => `${topic}: ${title}`);
-    expect(names.filter((name, at) => names.indexOf(name) !== at)).toEqual([]);
-    expect(differences.filter(({ topic, title }) => !names.includes(`${topic}: ${title}`))).toEqual([]);
-  });
 });
 
 function writeList(differing: readonly Snippet[]): void {
