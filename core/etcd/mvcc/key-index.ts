@@ -2,6 +2,7 @@
 import { KeyEntry, type Drop } from "./key-entry.ts";
 import type { KeyRange } from "./key-range.ts";
 import { OrderedMap } from "./ordered-map.ts";
+import { RecentLives } from "./recent-lives.ts";
 import type { RevisionSet } from "./revision.ts";
 
 export class KeyIndex {
@@ -10,6 +11,7 @@ export class KeyIndex {
   private readonly dead = new OrderedMap<KeyEntry>();
   /** keys with more than one revision, or dead: only these have something to compact */
   private readonly compactable = new Set<KeyEntry>();
+  private readonly lives = new RecentLives();
 
   /** keys that exist now */
   get liveCount(): number {
@@ -24,13 +26,17 @@ export class KeyIndex {
   put(key: string, main: number, sub: number): KeyEntry {
     const entry = this.entries.get(key);
     if (entry === undefined) return this.restore(key, main, sub, main, 1, false);
-    if (entry.dead) this.dead.delete(key);
+    if (entry.dead) {
+      this.dead.delete(key);
+      this.lives.created(entry.key, main);
+    }
     entry.put(main, sub);
     this.compactable.add(entry);
     return entry;
   }
 
   tombstone(entry: KeyEntry, main: number, sub: number): void {
+    if (!entry.dead) this.lives.deleted(entry.key, main);
     entry.tombstone(main, sub);
     this.dead.set(entry.key, entry);
     this.compactable.add(entry);
@@ -43,7 +49,7 @@ export class KeyIndex {
     if (dead) {
       this.dead.set(key, entry);
       this.compactable.add(entry);
-    }
+    } else this.lives.created(key, main);
     return entry;
   }
 
@@ -57,15 +63,26 @@ export class KeyIndex {
     this.entries.scan(range.low, range.high, visit);
   }
 
-  /** Keys of a range that exist now. */
-  countLive(range: KeyRange): number {
-    if (range.single) return this.entries.get(range.low)?.dead === false ? 1 : 0;
+  /** Keys of a range that exist at a revision. */
+  count(range: KeyRange, at: number): number {
+    const gained = range.single ? undefined : this.lives.gainedSince(at, range);
+    if (gained !== undefined) return this.countLive(range) - gained;
+    let count = 0;
+    this.scan(range, (entry) => {
+      if (entry.liveAt(at) >= 0) count++;
+      return true;
+    });
+    return count;
+  }
+
+  private countLive(range: KeyRange): number {
     const dead = this.dead.size === 0 ? 0 : this.dead.countRange(range.low, range.high);
     return this.entries.countRange(range.low, range.high) - dead;
   }
 
   /** @param gone called with each entry of which nothing is left */
   compact(at: number, drop: Drop, gone: (entry: KeyEntry) => void): void {
+    this.lives.compact(at);
     for (const entry of this.compactable) {
       if (entry.compact(at, drop)) {
         this.compactable.delete(entry);

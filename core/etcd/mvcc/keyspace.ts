@@ -39,29 +39,19 @@ export class Keyspace {
     this.cache = new ValueCache(cacheBytes);
   }
 
-  /**
-   * @param at revision to read at
-   * @param isNewest nothing newer than `at` exists
-   */
-  range(range: KeyRange, at: number, isNewest: boolean, limit: number, countOnly: boolean): Omit<RangeResult, "revision"> {
-    if (countOnly && isNewest) return { kvs: [], count: this.index.countLive(range) };
+  /** @param at revision to read at */
+  range(range: KeyRange, at: number, limit: number, countOnly: boolean): Omit<RangeResult, "revision"> {
+    if (countOnly) return { kvs: [], count: this.index.count(range, at) };
     const kvs: KeyValue[] = [];
-    let count = 0;
     let cut = false;
     this.index.scan(range, (entry) => {
       const position = entry.liveAt(at);
       if (position < 0) return true;
-      if (countOnly || (limit > 0 && kvs.length >= limit)) {
-        if (isNewest) {
-          // the rest is counted without walking it
-          cut = true;
-          return false;
-        }
-      } else kvs.push(this.pair(entry, position));
-      count++;
-      return true;
+      cut = limit > 0 && kvs.length >= limit;
+      if (!cut) kvs.push(this.pair(entry, position));
+      return !cut;
     });
-    return { kvs, count: cut ? this.index.countLive(range) : count };
+    return { kvs, count: cut ? this.index.count(range, at) : kvs.length };
   }
 
   /** The pair of a key as of `at`. */
