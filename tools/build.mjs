@@ -1,6 +1,6 @@
 /**
  * `npm run build`: makes dist/bin/{etcd,etcdctl,etcdutl,quorum-lab}, dist/window and dist/electron, and what the npm package has beside them.
- * `--if-stale`: only when a source changed since the last build. `--only bin|window|electron`: a part of it. `--without-caches`: programs that
+ * `--if-stale`: only when a source changed since the last build. `--only bin,window,electron`: parts of it. `--without-caches`: programs that
  * start a little later, built in a second.
  * The programs are launchers in dist/bin with a script each in dist/lib, and need nothing but `node`; through a symlink node
  * finds the real file, so they run from anywhere.
@@ -129,8 +129,9 @@ writeCatalogues();
 const parts = { bin: buildPrograms, window: buildWindow, electron: buildElectron };
 const only = process.argv.includes("--only") ? process.argv[process.argv.indexOf("--only") + 1] : undefined;
 if (only !== undefined) {
-  if (!(only in parts)) throw new Error(`--only takes one of ${Object.keys(parts).join(", ")}`);
-  await parts[only]();
+  const names = only.split(",");
+  if (!names.every((name) => name in parts)) throw new Error(`--only takes some of ${Object.keys(parts).join(", ")}`);
+  await Promise.all(names.map((name) => parts[name]()));
 } else {
   if (!process.argv.includes("--if-stale") || !isFresh()) {
     await Promise.all(Object.values(parts).map((part) => part()));

@@ -29,6 +29,5 @@ if (!setsUp && !isFresh()) {
   // the options of the npm that called are in the environment
   if (!existsSync(join(project, "node_modules/esbuild")))
     node(env.npm_execpath, "ci", "--ignore-scripts", "--include=dev", "--no-global", "--no-dry-run", "--prefix", project);
-  node("tools/build.mjs", "--only", "bin", "--without-caches");
-  node("tools/build.mjs", "--only", "window");
+  node("tools/build.mjs", "--only", "bin,window", "--without-caches");
 }
