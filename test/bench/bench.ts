@@ -1,21 +1,30 @@
 /**
- * `npm run bench`: ours and, where it is installed, real etcd, alternating in one run; medians and ratios. `--json FILE` writes
- * them, `--quick` ends within four minutes and the whole within a quarter of an hour, `--only NAME[,NAME]` runs some of the measures. A ratio
- * above 1 always means that ours is better.
+ * `npm run bench`: ours and, where it is installed, real etcd, alternating in one run; medians and ratios.
+ * A ratio above 1 always means that ours is better. The options stand in docs/performance.md.
  */
 import { writeFileSync } from "node:fs";
+import { availableParallelism, cpus, type } from "node:os";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { Figures, printTable } from "./figures.ts";
+import { Figures, printMarkdown, printTable } from "./figures.ts";
+import { growth } from "./growth.ts";
 import { failovers, type Plan, singleMember, snapshots, starts, threeMembers } from "./measures.ts";
-import { hasReal } from "./pair.ts";
+import { hasReal, rival } from "./pair.ts";
 import { shellFigures } from "./shell.ts";
 import { hasChromium, windowFigures } from "./window.ts";
 
 // the program as it is built: with the flags and the code cache that it has in use, which a bundle made for a test has not
 process.env.OUR_ETCD ??= fileURLToPath(new URL("../../dist/bin/etcd", import.meta.url));
 
-const { values } = parseArgs({ options: { json: { type: "string" }, quick: { type: "boolean", default: false }, only: { type: "string" } } });
+const { values } = parseArgs({
+  options: {
+    json: { type: "string" },
+    quick: { type: "boolean", default: false },
+    only: { type: "string" },
+    markdown: { type: "boolean", default: false },
+    pods: { type: "string" },
+  },
+});
 const plan: Plan = values.quick
   ? {
       seconds: 0.6,
@@ -42,7 +51,7 @@ const plan: Plan = values.quick
 const windowRounds = values.quick ? 1 : 3;
 
 const figures = new Figures();
-if (!hasReal) console.error("real etcd is not installed (apt-get install etcd-server etcd-client): only ours is measured");
+if (!hasReal) console.error("real etcd is not there (npm run real-etcd): only ours is measured");
 if (!hasChromium) console.error("chromium is not installed (apt-get install chromium): the window is not measured");
 const measures: Readonly<Record<string, () => Promise<void>>> = {
   single: () => singleMember(figures, plan),
@@ -50,6 +59,7 @@ const measures: Readonly<Record<string, () => Promise<void>>> = {
   starts: () => starts(figures, plan),
   failovers: () => failovers(figures, plan),
   snapshots: () => snapshots(figures, plan),
+  growth: () => growth(figures, values.pods?.split(",").map(Number) ?? (values.quick ? [200_000] : [10_000, 200_000, 2_000_000])),
   shell: () => shellFigures(figures, plan.watchRounds),
   window: async () => {
     for (let round = 0; hasChromium && round < windowRounds; round++) await windowFigures(figures);
@@ -61,6 +71,7 @@ for (const name of values.only?.split(",") ?? Object.keys(measures)) {
   await measure();
 }
 const rows = figures.rows();
-printTable(rows);
+console.log(`${availableParallelism()} cores of ${cpus()[0]?.model}, ${type()}, Node ${process.versions.node}, beside etcd ${rival?.version ?? "(none)"}\n`);
+(values.markdown ? printMarkdown : printTable)(rows);
 if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(rows, undefined, 2)}\n`);
 process.exit(0);

@@ -54,3 +54,11 @@ export function printTable(rows: readonly Row[]): void {
     );
   }
 }
+
+export function printMarkdown(rows: readonly Row[]): void {
+  console.log("| Measure | Quorum Lab | real | Ratio |\n|---|---|---|---|");
+  for (const { name, unit, ours, etcd, ratio } of rows) {
+    const shown = (value: number | null): string => (value === null ? "" : `${value.toLocaleString("en", { maximumSignificantDigits: 3 })} ${unit}`);
+    console.log(`| ${name.replaceAll("|", "\\|")} | ${shown(ours)} | ${shown(etcd)} | ${ratio?.toFixed(2) ?? ""} |`);
+  }
+}

@@ -10,7 +10,7 @@ import { get, keyOf, put, rangeOf, VALUE } from "./calls.ts";
 import { fanOut } from "./fan-out.ts";
 import { type Figures, median } from "./figures.ts";
 import { type Call, generate } from "./generator.ts";
-import { firstWrite, follows, kinds, leaderOf, pause, type Side, withBoth } from "./pair.ts";
+import { firstWrite, follows, kinds, leaderOf, pause, programOf, rival, type Side, withBoth } from "./pair.ts";
 import { cpuSeconds, residentMegabytes } from "./process-figures.ts";
 
 const run = promisify(execFile);
@@ -131,7 +131,7 @@ export async function starts(figures: Figures, plan: Plan): Promise<void> {
     for (const real of inTurn(kinds, round)) {
       const cluster = await ClusterProcesses.create();
       try {
-        const members = await Promise.all([1, 2, 3].map((number) => cluster.add(`m${number}`, { real })));
+        const members = await Promise.all([1, 2, 3].map((number) => cluster.add(`m${number}`, { real: programOf(real) })));
         const started = performance.now();
         await Promise.all(members.map((member) => member.start(cluster.initialCluster, "new")));
         await firstWrite(members.map(({ clientUrl }) => clientUrl));
@@ -189,7 +189,7 @@ export async function snapshots(figures: Figures, plan: Plan): Promise<void> {
         const file = join(cluster.folder, "bench.db");
         const target = join(cluster.folder, "restored");
         const [ctl, utl] = real
-          ? [["etcdctl"], ["etcdctl"]]
+          ? [[rival!.etcdctl], [rival!.etcdutl]]
           : [
               [process.execPath, dist("etcdctl")],
               [process.execPath, dist("etcdutl")],

@@ -3,9 +3,16 @@ import { Client, connectAll } from "../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../member/harness/cluster-processes.ts";
 import type { MemberProcess } from "../member/harness/member-process.ts";
 import { realEtcd, realEtcdctl } from "../member/harness/programs.ts";
+import { isBuilt, pinnedReleases } from "../peers/real-etcd/releases.ts";
 import { VALUE } from "./calls.ts";
 
-export const hasReal = realEtcd !== undefined && realEtcdctl !== undefined;
+const installed =
+  realEtcd === undefined || realEtcdctl === undefined ? undefined : { version: "installed", etcd: realEtcd, etcdctl: realEtcdctl, etcdutl: realEtcdctl };
+/** The real etcd beside ours: the newest that is there, or the one that REAL_ETCD names. */
+export const rival = [...pinnedReleases.filter(isBuilt), installed].find((one) => one?.version === (process.env.REAL_ETCD ?? one?.version));
+export const hasReal = rival !== undefined;
+/** As the harness of members takes it. */
+export const programOf = (real: boolean): string | false => real && rival!.etcd;
 /** false: ours, true: real etcd */
 export const kinds: readonly boolean[] = hasReal ? [false, true] : [false];
 
@@ -23,7 +30,7 @@ export async function withBoth(members: number, measure: (sides: readonly Side[]
     for (const real of kinds) {
       const cluster = await ClusterProcesses.create();
       sides.push({ real, cluster });
-      await cluster.startNew(Array.from({ length: members }, () => real));
+      await cluster.startNew(Array.from({ length: members }, () => programOf(real)));
       await firstWrite(cluster.endpoints);
     }
     await measure(sides);

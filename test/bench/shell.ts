@@ -5,12 +5,12 @@ import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
 import type { Figures } from "./figures.ts";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/ground/platform/node/clock.ts";
 import { labPrograms } from "../../core/hosts/shell/programs.ts";
 import { ourEtcd } from "../member/harness/programs.ts";
-import { hasReal } from "./pair.ts";
+import { hasReal, rival } from "./pair.ts";
 
 /** with how often each is typed in a round */
 const LINES: readonly (readonly [line: string, times: number])[] = [
@@ -36,7 +36,8 @@ async function timed(type: Type, line: string, times: number): Promise<number> {
 
 /** bash that reads its commands from a pipe, and says when it has done one. */
 function realBash(endpoint: string): { readonly type: Type; readonly end: () => void } {
-  const bash = spawn("bash", ["--norc"], { stdio: ["pipe", "pipe", "ignore"], env: { ...process.env, ETCDCTL_ENDPOINTS: endpoint } });
+  const PATH = [...(rival === undefined ? [] : [dirname(rival.etcdctl)]), process.env.PATH].join(delimiter);
+  const bash = spawn("bash", ["--norc"], { stdio: ["pipe", "pipe", "ignore"], env: { ...process.env, PATH, ETCDCTL_ENDPOINTS: endpoint } });
   let done = (): void => undefined;
   bash.stdout.on("data", (data: Buffer) => {
     if (data.includes("\x01")) done();

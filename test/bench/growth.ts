@@ -1,0 +1,83 @@
+/** A store that grows as Kubernetes' does: filled with pods in no order, started anew, and listed page by page. */
+import { Client, connect } from "../../core/etcd/client/index.ts";
+import { PutRequest, RequestOp } from "../../core/ground/proto/gen/etcdserverpb.ts";
+import { type Figures, median } from "./figures.ts";
+import { firstWrite, type Side, withBoth } from "./pair.ts";
+import { residentMegabytes } from "./process-figures.ts";
+
+const PODS = "/registry/pods/";
+const PODS_END = Buffer.from("/registry/pods0");
+const POD = Buffer.alloc(200, 0x70);
+const PUTS_A_TRANSACTION = 100;
+/** as kubectl asks */
+const PAGE = 500;
+const PAGES_MAX = 100;
+const RESTARTS = 3;
+const PATIENCE_MS = 120_000;
+
+/** Neighbours in a list were written at other times, so they lie on other pages of the database. */
+function podKey(number: number): Buffer {
+  const scattered = Math.imul(number, 0x9e_37_79_b1) >>> 0;
+  return Buffer.from(`${PODS}team-${scattered % 50}/web-${scattered.toString(36)}`);
+}
+
+async function timed(work: () => Promise<unknown>): Promise<number> {
+  const begun = performance.now();
+  await work();
+  return performance.now() - begun;
+}
+
+async function fill(url: string, pods: number): Promise<void> {
+  const client = new Client(connect(url));
+  for (let first = 0; first < pods; first += PUTS_A_TRANSACTION) {
+    const puts = Array.from({ length: PUTS_A_TRANSACTION }, (_, at) => PutRequest.create({ key: podKey(first + at), value: POD }));
+    await client.txn({ success: puts.map((requestPut) => RequestOp.create({ requestPut })) });
+  }
+  client.close();
+}
+
+/** As an API server lists: all pages at the revision of the first, while others write. @returns ms of each page */
+async function list(url: string, pods: number): Promise<number[]> {
+  const client = new Client(connect(url));
+  const write = (): Promise<unknown> => client.put({ key: Buffer.from("/registry/leases/kube-node-lease/m1"), value: POD });
+  const times: number[] = [];
+  let [key, revision] = [Buffer.from(PODS), 0];
+  for (let left = pods; left > 0 && times.length < PAGES_MAX; left -= PAGE) {
+    await write();
+    const begun = performance.now();
+    const { kvs, count, header } = await client.range({ key, rangeEnd: PODS_END, limit: PAGE, revision });
+    times.push(performance.now() - begun);
+    if (count !== left) throw new Error(`${count} pods are left to list, and not ${left}`);
+    key = Buffer.concat([kvs.at(-1)!.key, Buffer.of(0)]);
+    revision ||= header!.revision;
+  }
+  client.close();
+  return times;
+}
+
+async function grow(figures: Figures, { real, cluster }: Side, pods: number): Promise<void> {
+  const member = cluster.members[0]!;
+  const note = (name: string, unit: string, value: number): void => figures.note(real, `${pods.toLocaleString("en")} pods: ${name}`, unit, "lower", value);
+  note(`filling, ${PUTS_A_TRANSACTION} a transaction`, "ms", await timed(() => fill(member.clientUrl, pods)));
+  for (let round = 0; round < RESTARTS; round++) {
+    await member.stop("SIGTERM");
+    const restart = await timed(async () => {
+      await member.start(cluster.initialCluster, "existing");
+      await member.ready(PATIENCE_MS);
+      await firstWrite([member.clientUrl]);
+    });
+    note("restart", "ms", restart);
+    const [first, ...later] = await list(member.clientUrl, pods);
+    note(`first page of ${PAGE} after it`, "ms", first!);
+    note("each later page", "ms", median(later));
+    note("resident memory then", "MB", residentMegabytes(member.pid));
+  }
+}
+
+export async function growth(figures: Figures, sizes: readonly number[]): Promise<void> {
+  for (const pods of sizes) {
+    await withBoth(1, async (sides) => {
+      for (const side of sides) await grow(figures, side, pods);
+    });
+  }
+}
