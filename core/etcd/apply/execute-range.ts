@@ -18,12 +18,13 @@ export function executeRange(view: ReadView, request: RangeRequest): RangeRespon
     limit: request.limit > 0 && cutEarly ? request.limit + 1 : 0,
     revision: request.revision,
     countOnly: request.countOnly,
+    keysOnly: request.keysOnly && request.sortTarget !== RangeRequest_SortTarget.VALUE,
   });
   let kvs = hasFilters(request) ? found.kvs.filter((kv) => passes(kv, request)) : found.kvs;
   if (!inOrder) sort(kvs, request);
   const more = request.limit > 0 && kvs.length > request.limit;
   if (more) kvs = kvs.slice(0, request.limit);
-  if (request.keysOnly) kvs = kvs.map((kv) => ({ ...kv, value: EMPTY }));
+  if (request.keysOnly) kvs = kvs.map((kv) => (kv.value.length === 0 ? kv : { ...kv, value: EMPTY }));
   return { header: ResponseHeader.create({ revision: found.revision }), kvs, more, count: found.count };
 }
 

@@ -13,6 +13,8 @@ export interface RangeOptions {
   /** 0 or less = now */
   readonly revision: number;
   readonly countOnly: boolean;
+  /** values may be left out: what the index knows is then not read from the database */
+  readonly keysOnly?: boolean;
 }
 
 export interface RangeResult {

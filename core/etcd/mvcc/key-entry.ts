@@ -16,6 +16,8 @@ export class KeyEntry {
   /** the cache's marks: it stands in the queue, and it was used since */
   queued = false;
   usedAgain = false;
+  /** of the newest revision, where that is no tombstone */
+  lease = 0n;
   /** pairs: main, then sub * 2 + (1 if a tombstone); oldest first, without the newest */
   private older: number[] | undefined = undefined;
 

@@ -24,33 +24,37 @@ export class KeyIndex {
 
   /** Records a put. The entry tells create revision and version. */
   put(key: string, main: number, sub: number): KeyEntry {
-    const entry = this.entries.get(key);
-    if (entry === undefined) return this.restore(key, main, sub, main, 1, false);
-    if (entry.dead) {
-      this.dead.delete(key);
-      this.lives.created(entry.key, main);
-    }
-    entry.put(main, sub);
-    this.compactable.add(entry);
-    return entry;
+    return this.restore(key, main, sub, main, 1, false);
   }
 
   tombstone(entry: KeyEntry, main: number, sub: number): void {
     if (!entry.dead) this.lives.deleted(entry.key, main);
     entry.tombstone(main, sub);
-    this.dead.set(entry.key, entry);
+    this.dead.add(entry.key, entry);
     this.compactable.add(entry);
   }
 
-  /** First record of a key, as found in the backend. */
+  /** A record as found in the backend. Its create revision and version count where it is the first of its key. */
   restore(key: string, main: number, sub: number, created: number, version: number, dead: boolean): KeyEntry {
-    const entry = new KeyEntry(key, main, sub, created, version, dead);
-    this.entries.set(key, entry);
-    if (dead) {
-      this.dead.set(key, entry);
+    const first = new KeyEntry(key, main, sub, created, version, dead);
+    const entry = this.entries.add(key, first);
+    if (entry !== first) {
+      if (dead) this.tombstone(entry, main, sub);
+      else this.putAgain(entry, main, sub);
+    } else if (dead) {
+      this.dead.add(key, entry);
       this.compactable.add(entry);
     } else this.lives.created(key, main);
     return entry;
+  }
+
+  private putAgain(entry: KeyEntry, main: number, sub: number): void {
+    if (entry.dead) {
+      this.dead.delete(entry.key);
+      this.lives.created(entry.key, main);
+    }
+    entry.put(main, sub);
+    this.compactable.add(entry);
   }
 
   /** Visits entries of a range in key order, dead ones included, until `visit` returns false. */

@@ -5,8 +5,8 @@
  */
 import type { Backend } from "../backend/backend.ts";
 import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { Writer } from "../../ground/proto/wire.ts";
-import type { RangeResult } from "./api.ts";
+import { EMPTY, Writer } from "../../ground/proto/wire.ts";
+import type { RangeOptions, RangeResult } from "./api.ts";
 import type { KeyEntry } from "./key-entry.ts";
 import { KeyIndex } from "./key-index.ts";
 import { keyBytes, type KeyRange } from "./key-range.ts";
@@ -40,7 +40,7 @@ export class Keyspace {
   }
 
   /** @param at revision to read at */
-  range(range: KeyRange, at: number, limit: number, countOnly: boolean): Omit<RangeResult, "revision"> {
+  range(range: KeyRange, at: number, { limit, countOnly, keysOnly = false }: RangeOptions): Omit<RangeResult, "revision"> {
     if (countOnly) return { kvs: [], count: this.index.count(range, at) };
     const kvs: KeyValue[] = [];
     let cut = false;
@@ -48,7 +48,7 @@ export class Keyspace {
       const position = entry.liveAt(at);
       if (position < 0) return true;
       cut = limit > 0 && kvs.length >= limit;
-      if (!cut) kvs.push(this.pair(entry, position));
+      if (!cut) kvs.push(keysOnly && position === entry.newest ? withoutValue(entry) : this.pair(entry, position));
       return !cut;
     });
     return { kvs, count: cut ? this.index.count(range, at) : kvs.length };
@@ -63,6 +63,7 @@ export class Keyspace {
   /** Writes a record. @returns it */
   put(key: string, keyBytes: Buffer, value: Buffer, lease: bigint, main: number, sub: number): Buffer {
     const entry = this.index.put(key, main, sub);
+    entry.lease = lease;
     const kv: KeyValue = { key: keyBytes, createRevision: entry.created, modRevision: main, version: entry.version, value, lease };
     const record = this.encode(kv);
     this.backend.put("key", this.revisionKey(main, sub, false), record);
@@ -114,4 +115,9 @@ export class Keyspace {
     writeRevision(key, 0, main, sub, dead);
     return key;
   }
+}
+
+/** Of its newest revision the index knows all but the value. */
+function withoutValue({ key, created, main, version, lease }: KeyEntry): KeyValue {
+  return { key: keyBytes(key), createRevision: created, modRevision: main, version, value: EMPTY, lease };
 }

@@ -25,8 +25,8 @@ describe("ordered map", () => {
         const model = new Map<string, number>();
         for (const [index, { kind, key: name }] of commands.entries()) {
           if (kind === "set") {
-            map.set(name, index);
-            model.set(name, index);
+            if (!model.has(name)) model.set(name, index);
+            expect(map.add(name, index)).toBe(model.get(name));
           } else expect(map.delete(name)).toBe(model.delete(name));
           expect(map.get(name)).toBe(model.get(name));
         }
@@ -45,7 +45,7 @@ describe("ordered map", () => {
     const names = Array.from({ length: 5000 }, (_, index) => String(order === "scattered" ? (index * 2003) % 5000 : index).padStart(5, "0"));
     if (order === "descending") names.reverse();
     const map = new OrderedMap<number>();
-    for (const [index, name] of names.entries()) map.set(name, index);
+    for (const [index, name] of names.entries()) map.add(name, index);
     expect(scan(map, "", undefined).map(([name]) => name)).toEqual([...names].sort());
     expect(map.countRange("01000", "03000")).toBe(2000);
     for (const name of names) if (name >= "00010") expect(map.delete(name)).toBe(true);

@@ -31,26 +31,25 @@ export class OrderedMap<V> {
     return leaf.keys[at] === key ? leaf.values[at] : undefined;
   }
 
-  set(key: string, value: V): void {
+  /** Adds a key that is not there, in the search that finds one that is. @returns the value that the key has now */
+  add(key: string, value: V): V {
     const index = this.leafIndex(key);
     const leaf = this.leaves[index];
     if (leaf === undefined) {
       this.leaves = [new Leaf([key], [value])];
       this.firsts = [key];
       this.count = 1;
-      return;
+      return value;
     }
     // ascending inserts, as a restore or a loader makes them, need no search
     const at = key > leaf.keys[leaf.keys.length - 1]! ? leaf.keys.length : lowerBound(leaf.keys, key);
-    if (leaf.keys[at] === key) {
-      leaf.values[at] = value;
-      return;
-    }
+    if (leaf.keys[at] === key) return leaf.values[at]!;
     leaf.keys.splice(at, 0, key);
     leaf.values.splice(at, 0, value);
     this.count++;
     if (at === 0) this.firsts[index] = key;
     if (leaf.keys.length > LEAF_MAX) this.split(index, leaf, at);
+    return value;
   }
 
   delete(key: string): boolean {

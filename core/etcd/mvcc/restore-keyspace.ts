@@ -53,13 +53,9 @@ function restoreRecord(keyspace: Keyspace, leases: Map<string, bigint>, key: Buf
   const dead = isTombstone(key);
   const kv = KeyValue.decode(value);
   const name = keyString(kv.key);
-  const { index } = keyspace;
-  const entry = index.get(name);
-  if (entry === undefined) index.restore(name, main, sub, dead ? 0 : kv.createRevision, dead ? 1 : kv.version, dead);
-  else if (dead) index.tombstone(entry, main, sub);
-  else index.put(name, main, sub);
+  keyspace.index.restore(name, main, sub, dead ? 0 : kv.createRevision, dead ? 1 : kv.version, dead).lease = kv.lease;
   if (!dead && kv.lease !== 0n) leases.set(name, kv.lease);
-  else leases.delete(name);
+  else if (leases.size > 0) leases.delete(name);
   return main;
 }
 

@@ -6,6 +6,7 @@ import { EtcdError } from "../../ground/proto/errors.ts";
 import { openStore, type MvccStore } from "./store.ts";
 import { ManualClock } from "./testing/manual-clock.ts";
 import { MemoryBackend } from "./testing/memory-backend.ts";
+import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 
 interface Pair {
   readonly value: string;
@@ -103,6 +104,8 @@ class Subject {
 
 function read(store: MvccStore, low: string, end: string, revision: number, limit = 0): { count: number; pairs: [string, Pair][] } {
   const { kvs, count } = store.range(latin1(low), latin1(end), { limit, revision, countOnly: false });
+  const bare = (kv: KeyValue): KeyValue => ({ ...kv, value: Buffer.alloc(0) });
+  expect(store.range(latin1(low), latin1(end), { limit, revision, countOnly: false, keysOnly: true }).kvs.map(bare)).toEqual(kvs.map(bare));
   const pairs = kvs.map((kv): [string, Pair] => [
     kv.key.toString("latin1"),
     { value: kv.value.toString(), created: kv.createRevision, modified: kv.modRevision, version: kv.version },

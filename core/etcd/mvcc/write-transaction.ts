@@ -14,7 +14,7 @@ export function readRange(keyspace: Keyspace, range: KeyRange, options: RangeOpt
   if (options.revision > current) throw new EtcdError("FutureRevision");
   const at = options.revision <= 0 ? current : options.revision;
   if (at < compacted) throw new EtcdError("Compacted");
-  const { kvs, count } = keyspace.range(range, at, options.limit, options.countOnly);
+  const { kvs, count } = keyspace.range(range, at, options);
   return { kvs, count, revision: current };
 }
 

@@ -34,7 +34,7 @@ export class MemoryBackend implements Backend {
   put(bucket: BucketName, key: Buffer, value: Buffer): void {
     this.operations++;
     this.bytes += key.length + value.length;
-    this.bucket(bucket).set(keyString(key), { key, value });
+    this.set(bucket, key, value);
   }
 
   delete(bucket: BucketName, key: Buffer): void {
@@ -47,7 +47,7 @@ export class MemoryBackend implements Backend {
   }
 
   commit(): Promise<void> {
-    this.hook?.((bucket, key, value) => this.bucket(bucket).set(keyString(key), { key, value }));
+    this.hook?.((bucket, key, value) => this.set(bucket, key, value));
     this.operations = 0;
     this.commits++;
     return Promise.resolve();
@@ -102,6 +102,11 @@ export class MemoryBackend implements Backend {
     const copy = new MemoryBackend();
     for (const name of bucketNames) for (const { key, value } of this.entries(name)) copy.put(name, key, value);
     return copy;
+  }
+
+  private set(bucket: BucketName, key: Buffer, value: Buffer): void {
+    this.bucket(bucket).delete(keyString(key));
+    this.bucket(bucket).add(keyString(key), { key, value });
   }
 
   private bucket(name: BucketName): OrderedMap<KeyValuePair> {
