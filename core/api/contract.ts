@@ -10,6 +10,8 @@ export interface ClusterOptions {
   readonly tls?: boolean;
   /** A Kubernetes API server for teaching runs beside each member. `kubeconfig` leads to the first. */
   readonly kubernetes?: boolean;
+  /** the etcd that the members are; absent: 3.7 */
+  readonly compatibleWith?: "3.7" | "3.6";
 }
 
 /** PEM, as clients take it. */

@@ -6,15 +6,16 @@ import { etcdProgram } from "../programs/quorum-lab/folders.ts";
 import type { StartCluster } from "./contract.ts";
 import { clusterFolder } from "./cluster-folder.ts";
 import { LabCluster } from "./lab-cluster.ts";
+import { PLAIN_SHAPE } from "../lab/contract/labs.ts";
 
-export const startCluster: StartCluster = async ({ members = 3, tls = false, kubernetes = false } = {}) => {
+export const startCluster: StartCluster = async ({ members = 3, tls = false, kubernetes = false, compatibleWith: etcd = PLAIN_SHAPE.etcd } = {}) => {
   const folder = clusterFolder();
   try {
     const lab = await createLab({
       folder,
       name: "test",
       members,
-      shape: { voters: members, learners: 0, spare: 0, tls, auth: false, flags: "3.6", flavour: "systemd", kubernetes },
+      shape: { ...PLAIN_SHAPE, voters: members, tls, etcd, kubernetes },
       version: "",
       clock: nodeClock,
       spawnMember: spawnNodeMember,

@@ -40,6 +40,7 @@ import { asUser, currentUser, ROOT } from "../ground/platform/rights/user.ts";
 import type { Owners } from "../ground/platform/rights/owners.ts";
 import { openOwners } from "./files/host-owners.ts";
 import { PretendedProcess } from "./kubelet/pretended-process.ts";
+import { ETCD_RELEASES, VERSION_VARIABLE } from "../ground/platform/etcd-versions.ts";
 
 export interface LabHostOptions {
   /** the lab's folder */
@@ -268,9 +269,13 @@ export class LabHostMachine implements ShellHost {
     return this.etcd === undefined ? undefined : this.settings;
   }
 
+  versionOf(program: string): string {
+    return asUser(ROOT, () => actedVersion(program, this.files)) ?? ETCD_RELEASES[this.options.plan.member.etcd];
+  }
+
   runEtcd(io: ProgramIo): Promise<number> {
     const env: Record<string, string> = {};
-    for (const [name, value] of Object.entries(io.env)) if (name.startsWith("ETCD_") && value !== undefined) env[name] = value;
+    for (const [name, value] of Object.entries(io.env)) if ((name.startsWith("ETCD_") || name === VERSION_VARIABLE) && value !== undefined) env[name] = value;
     const user = currentUser();
     return this.inForeground("etcd", io, (onOutput) => this.startEtcd(["etcd", ...io.argv], env, io.cwd, onOutput, this.files, user));
   }
@@ -377,8 +382,11 @@ export class LabHostMachine implements ShellHost {
   }
 
   get kubeadmManifest(): ShellHost["kubeadmManifest"] {
-    const { own } = this.options;
-    return this.kubeadm === undefined ? undefined : (pod) => (pod === "etcd" ? etcdManifest({ own, cluster: [own], state: "new" }) : apiserverManifest(own));
+    const { own, plan } = this.options;
+    const { etcd } = plan.member;
+    return this.kubeadm === undefined
+      ? undefined
+      : (pod) => (pod === "etcd" ? etcdManifest({ own, cluster: [own], state: "new", etcd }) : apiserverManifest(own));
   }
 
   /** Flags of an etcd with paths as the host sees them. */
@@ -505,7 +513,7 @@ export class LabHostMachine implements ShellHost {
       name: command[0] ?? "etcd",
       program: options.etcdProgram,
       args,
-      environment: { ...environment, ...actedVersion(command[0] ?? "", this.files) },
+      environment: { [VERSION_VARIABLE]: this.versionOf(command[0] ?? "etcd"), ...environment },
       cwd,
       tree,
       user,

@@ -11,7 +11,7 @@ import { createLab, type Lab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 import { killedAt } from "./testing/killed-at.ts";
 
-const shape: LabShape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, flags: "3.6", flavour: "systemd", kubernetes: true };
+const shape: LabShape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: true };
 const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;
 const begin = Date.now();

@@ -12,7 +12,7 @@ import { LabCatalogue } from "./library/catalogue.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 import { killedAt } from "./testing/killed-at.ts";
 
-const shape: LabShape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, flags: "3.6", flavour: "systemd", kubernetes: true };
+const shape: LabShape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: true };
 
 /** From one change at which it is killed to the next one. KILLED_AT=every takes all. */
 const EVERY = process.env["KILLED_AT"] === "every";

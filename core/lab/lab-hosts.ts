@@ -96,7 +96,7 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
 }
 
 function hostPlan(own: HostAddress, { plan, shape, founders: count }: HostsOptions): HostPlan {
-  const { voters, learners, spare, tls, auth, flags, flavour, kubernetes } = shape;
+  const { voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes } = shape;
   const at = plan.indexOf(own);
   const joins = at >= voters && at < voters + learners;
   const founders = plan.slice(0, count ?? voters);
@@ -108,7 +108,7 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count }: HostsOptio
     auth,
     flavour,
     kubernetes,
-    member: { own, cluster, state: joins ? "existing" : "new", tls, flags, learners },
+    member: { own, cluster, state: joins ? "existing" : "new", tls, etcd, flags, learners },
   };
 }
 

@@ -21,14 +21,14 @@ import { HostChannel } from "../hosts/host-channel.ts";
 import { UNIT_FOLDER } from "../hosts/host-files.ts";
 import { Keys } from "./keys/keys.ts";
 import { LabFaults, type Note } from "./faults/lab-faults.ts";
-import { type LabFile, lockLab, plainShape, readLabFile, writeLabFile } from "./library/lab-file.ts";
+import { type LabFile, lockLab, readLabFile, shapeOf, writeLabFile } from "./library/lab-file.ts";
 import type { LabHostMachine } from "../hosts/lab-host.ts";
 import { AddressMove } from "./library/address-move.ts";
 import { furnishHosts, type HostListener } from "./lab-hosts.ts";
 import { LabTerminals } from "./lab-terminals.ts";
 import { Founding } from "./library/founding.ts";
 import type { SpawnMember } from "../hosts/member/member-process.ts";
-import { type LabShape, LAB_USERS, settledShape, shapeProblem } from "./contract/labs.ts";
+import { type LabShape, LAB_USERS, PLAIN_SHAPE, settledShape, shapeProblem } from "./contract/labs.ts";
 import type { LookTopic } from "./contract/watching.ts";
 import { letterWords } from "./contract/letter-words.ts";
 import { Lookouts } from "./observed/lookouts.ts";
@@ -81,7 +81,7 @@ const CLOSE_GRACE_MS = 3000;
 
 /** @throws LabFolderError when the folder is in use or cannot be read */
 export async function createLab(options: LabOptions): Promise<Lab> {
-  const wanted = settledShape(options.shape ?? plainShape(options.members));
+  const wanted = settledShape(options.shape ?? { ...PLAIN_SHAPE, voters: options.members });
   const problem = shapeProblem(wanted);
   if (problem !== "") throw new RangeError(problem);
   const unlock = lockLab(options.folder);
@@ -89,15 +89,13 @@ export async function createLab(options: LabOptions): Promise<Lab> {
     const known = readLabFile(options.folder);
     refuseLaterSideFiles(options.folder);
     const opened = known !== undefined && known.addresses.length > 0 ? known : undefined;
-    const shape = known === undefined ? wanted : (known.shape ?? plainShape(known.addresses.length));
+    const shape = known === undefined ? wanted : shapeOf(known);
     const createdAt = known?.createdAt ?? options.clock.now();
-    if (opened === undefined)
-      beginAnew(options.folder, { version: 1, name: options.name, founded: false, ...known, createdAt, original: [], addresses: [], shape });
+    if (opened === undefined) beginAnew(options.folder, { name: options.name, founded: false, ...known, createdAt, original: [], addresses: [], shape });
     const count = shape.voters + shape.learners + shape.spare;
     const names = opened?.addresses.map((one) => one.host) ?? Array.from({ length: count }, (_, at) => `m${at + 1}`);
     const plan = await planFor(names, opened, options);
     const file: LabFile = {
-      version: 1,
       name: known?.name ?? options.name,
       createdAt,
       original: pastOf(opened, plan.hosts),
@@ -190,7 +188,7 @@ export class Lab implements LabHost, CommandedLab {
     const { clock, folder } = options;
     this.folder = folder;
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    const shape = file.shape ?? plainShape(plan.hosts.length);
+    const shape = shapeOf(file);
     // what is seen, and what may be broken
     this.seen = new Observation(clock, emptyState(options, file.name), (id) => this.hosts.find((host) => host.memberId === id)?.name);
     const { feed } = this.seen;

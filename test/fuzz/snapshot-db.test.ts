@@ -189,7 +189,7 @@ describe("a snapshot whose records lie", () => {
           () => new Cluster({ clusterId: 1n, localId: 0x1234n, maxLearners: 1 }, backend).members(),
           () => readConfState(backend),
           () => consistentTermOf(backend),
-          () => validateSchema(backend, silentLog),
+          () => validateSchema(backend, "3.7.4", silentLog),
           () => new ConsistentIndex(backend).index,
           () => new AlarmStore(backend),
           () => new AuthStore({ backend, tokens: new NoTokens(), log: () => undefined }).close(),

@@ -34,7 +34,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     };
 
     beforeAll(async () => {
-      const shape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, flags: "3.6", flavour: "kubeadm", kubernetes: true } as const;
+      const shape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.6", flags: "3.6", flavour: "kubeadm", kubernetes: true } as const;
       lab = await createLab({
         folder: join(folder, "lab"),
         name: "kubelet",

@@ -71,7 +71,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
         folder: join(folder, flavour),
         name: "own",
         members: 3,
-        shape: { voters: 3, learners: 0, spare: 0, tls: true, auth: false, flags: "3.6", flavour, kubernetes: true },
+        shape: { voters: 3, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour, kubernetes: true },
         version: "0",
         clock: nodeClock,
         spawnMember: spawnNodeMember,

@@ -28,7 +28,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
         folder: join(folder, "lab"),
         name: "kube",
         members: 3,
-        shape: { voters: 3, learners: 0, spare: 0, tls: true, auth: false, flags: "3.6", flavour: "systemd", kubernetes: true },
+        shape: { voters: 3, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: true },
         version: "0",
         clock: nodeClock,
         spawnMember: spawnNodeMember,

@@ -1,6 +1,6 @@
 /**
  * What happens to a cluster over the years, in short: limits, quotas, damage, compaction, files that pile up, members that come and go.
- * The same tests hold for real etcd 3.6: `LIFE_OF=real PEER_ETCD=/path/to/etcd npx vitest run test/member/cluster-life.test.ts`.
+ * The same tests hold for real etcd 3.7: `LIFE_OF=real PEER_ETCD=/path/to/etcd npx vitest run test/member/cluster-life.test.ts`.
  * Clusters of several tests run side by side, as most of the time is spent waiting.
  */
 import { readdir } from "node:fs/promises";
@@ -250,27 +250,27 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
   it("a downgrade is checked, begun and taken back", () =>
     withCluster(async (cluster) => {
       const [member] = await start(cluster, 1);
-      await until("the cluster has a version", async () => (await (await fetch(`${member!.clientUrl}/version`)).text()).includes('"etcdcluster":"3.6.0"'));
+      await until("the cluster has a version", async () => (await (await fetch(`${member!.clientUrl}/version`)).text()).includes('"etcdcluster":"3.7.0"'));
       const downgrade = (action: string, version = ""): Promise<string> => refusal(member!.call("maintenance/downgrade", { action, version }));
       // there is none, and nobody minds
       expect(await downgrade("CANCEL")).toBe("");
-      expect(await downgrade("VALIDATE", "3.4.0")).toContain("etcdserver: invalid downgrade target version");
+      expect(await downgrade("VALIDATE", "3.5.0")).toContain("etcdserver: invalid downgrade target version");
       expect(await downgrade("VALIDATE", "x")).toContain("etcdserver: wrong downgrade target version format");
-      expect(await downgrade("VALIDATE", "3.5.0")).toBe("");
-      expect(await downgrade("ENABLE", "3.5.0")).toBe("");
+      expect(await downgrade("VALIDATE", "3.6.0")).toBe("");
+      expect(await downgrade("ENABLE", "3.6.0")).toBe("");
       const status = await member!.call<{ downgradeInfo: object }>("maintenance/status", {});
-      expect(status.downgradeInfo).toEqual({ enabled: true, targetVersion: "3.5.0" });
+      expect(status.downgradeInfo).toEqual({ enabled: true, targetVersion: "3.6.0" });
       // it may be at its target by now
-      expect(await downgrade("ENABLE", "3.5.0")).toMatch(/etcdserver: (cluster has a downgrade job in progress|invalid downgrade target version)/);
+      expect(await downgrade("ENABLE", "3.6.0")).toMatch(/etcdserver: (cluster has a downgrade job in progress|invalid downgrade target version)/);
       const versions = async (): Promise<string> => (await fetch(`${member!.clientUrl}/version`)).text();
-      await until("cluster and storage are of 3.5", async () => /"etcdcluster":"3\.5\.0","storage":"3\.5\.0"/.test(await versions()));
-      // whoever is started now may be of 3.5: what the log said before must not count
+      await until("cluster and storage are of 3.6", async () => /"etcdcluster":"3\.6\.0","storage":"3\.6\.0"/.test(await versions()));
+      // whoever is started now may be of 3.6: what the log said before must not count
       await member!.stop("SIGTERM");
       await member!.start(cluster.initialCluster, "existing");
       await member!.healthy();
-      expect(member!.lastOutput).toMatch(/set cluster version from store.*"cluster-version":"3\.5"/);
+      expect(member!.lastOutput).toMatch(/set cluster version from store.*"cluster-version":"3\.6"/);
       expect(await downgrade("CANCEL")).toBe("");
-      await until("cluster and storage are of 3.6 again", async () => /"etcdcluster":"3\.6\.0","storage":"3\.6\.0"/.test(await versions()));
+      await until("cluster and storage are of 3.7 again", async () => /"etcdcluster":"3\.7\.0","storage":"3\.7\.0"/.test(await versions()));
       await withClient(member!, (client) => put(client, "after", "all"));
     }));
 

@@ -56,7 +56,17 @@ describe.skipIf(!existsSync(etcdProgram))("a lab with TLS, users and a learner (
   const b64 = (text: string): string => Buffer.from(text).toString("base64");
 
   it("is read, watched, saved, broken and copied like any other", async () => {
-    const id = catalogue.create("secure", { voters: 1, learners: 1, spare: 0, tls: true, auth: true, flags: "3.6", flavour: "systemd", kubernetes: false });
+    const id = catalogue.create("secure", {
+      voters: 1,
+      learners: 1,
+      spare: 0,
+      tls: true,
+      auth: true,
+      etcd: "3.7",
+      flags: "3.6",
+      flavour: "systemd",
+      kubernetes: false,
+    });
     const lab = await start(id);
     // the terminal, as people have it at work; a learner answers nobody who wants a token first, as in etcd
     const said = await shell(

@@ -32,7 +32,17 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
   beforeAll(async () => {
     base = mkdtempSync(join(tmpdir(), "quorum-secrets-"));
     catalogue = new LabCatalogue({ folder: join(base, "deep", "labs"), saved: join(base, "saved"), version: "0", now: () => Date.now() });
-    id = catalogue.create("secret", { voters: 1, learners: 0, spare: 0, tls: true, auth: true, flags: "3.6", flavour: "systemd", kubernetes: false });
+    id = catalogue.create("secret", {
+      voters: 1,
+      learners: 0,
+      spare: 0,
+      tls: true,
+      auth: true,
+      etcd: "3.7",
+      flags: "3.6",
+      flavour: "systemd",
+      kubernetes: false,
+    });
     lab = await createLab({
       folder: catalogue.folderOf(id),
       id,

@@ -18,6 +18,7 @@ import { KeyValue } from "../../core/ground/proto/gen/mvccpb.ts";
 import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
 import { needsPeers, realEtcdctl } from "./harness/programs.ts";
 import { type ProgramOutcome, runProgram } from "./program-run.ts";
+import { VERSION_VARIABLE } from "../../core/ground/platform/etcd-versions.ts";
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -63,6 +64,8 @@ function appendDigest(from: string, to: string): void {
   writeFileSync(to, Buffer.concat([data, createHash("sha256").update(data).digest()]));
 }
 
+const AS_36: Readonly<Record<string, string>> = { [VERSION_VARIABLE]: "3.6.14" };
+
 const at = (name: string): string => join(folder, name);
 
 beforeAll(async () => {
@@ -85,10 +88,12 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Arguments with `@name` for a file of the folder. */
-function run(line: string): Promise<ProgramOutcome> {
+function run(line: string, env = AS_36): Promise<ProgramOutcome> {
   return runProgram(
     etcdutl,
     line.split(" ").map((word) => word.replace(/@/g, `${folder}/`)),
+    "",
+    env,
   );
 }
 
@@ -162,7 +167,7 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
       "      --timeout duration   time to wait to obtain a file lock on db file, 0 to block indefinitely\n" +
       '  -w, --write-out string   set the output format (fields, json, protobuf, simple, table) (default "simple")\n\n' +
       'Use "etcdutl [command] --help" for more information about a command.\n';
-    expect(await runProgram(etcdutl, [])).toEqual({ code: 0, stdout: usage, stderr: "" });
+    expect(await runProgram(etcdutl, [], "", AS_36)).toEqual({ code: 0, stdout: usage, stderr: "" });
     const restore = (await run("snapshot restore -h")).stdout;
     expect([...restore.matchAll(/^ {6}--(\S+)/gm)].map((match) => match[1])).toEqual([
       "bump-revision",
@@ -273,6 +278,9 @@ describe("etcdutl's table: commands, flags, texts and exit codes of 3.6.14", () 
       0,
       'info\tnormal migrate failed, trying with force\t{"error": "cannot create migration plan: version \\"3.7.0\\" is not supported"}\nwarn\tforcefully set storage version\t{"storage-version": "3.7"}\n',
     ]);
+    const as37 = (target: string): Promise<ProgramOutcome> => run(`migrate --data-dir @moving --target-version ${target}`, {});
+    for (const target of ["3.6", "3.7", "3.5", "3.7"]) expect((await as37(target)).stderr).toContain(`{"new-storage-version": "${target}.0"}`);
+    expect((await as37("3.8")).stderr).toBe('Error: cannot create migration plan: version "3.8.0" is not supported\n');
     dataDir("ancient", "old");
     const { code, stderr } = await run("migrate --data-dir @ancient --target-version 3.6 --force");
     expect(code).toBe(1);

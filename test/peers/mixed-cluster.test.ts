@@ -41,6 +41,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();
+    if (minor === "3.6") cluster.compatibleWith = minor;
   });
   afterEach(() => cluster.end());
 
@@ -90,8 +91,8 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     for (const watcher of watchers) watcher.close();
   });
 
-  // 3.4 cannot join a cluster of version 3.6, nor ours, as any 3.6, one of 3.7
-  const beginners = { "3.4": [theirs], "3.6": [theirs, false], "3.7": [false] }[minor] ?? [];
+  // 3.4 cannot join a cluster of a later version
+  const beginners = minor === "3.4" ? [theirs] : [theirs, false];
   it.each(beginners.map((first) => [first === false ? "ours" : "a real one", first] as const))(
     "%s begins a cluster, the other kind joins and leads it, the first kind joins that, and the first member is removed",
     async (_first, kind) => {

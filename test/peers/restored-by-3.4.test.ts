@@ -1,7 +1,7 @@
 /**
  * Snapshots of a 3.6 member that a 3.4 `etcdctl` restores: it leaves the old cluster's members in the database. Raft goes by the log, so
  * one member of three goes on alone; but a member that the database does not know cannot be one. Real 3.6 does the same in both cases.
- * (3.7 goes by the database, as ours once did: it runs for ever and serves nobody.)
+ * (Real 3.7 goes by the database: it runs for ever and serves nobody. Ours goes by the log as a 3.7 too.)
  */
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";

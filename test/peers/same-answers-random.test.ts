@@ -1,6 +1,6 @@
 /**
  * Random requests of the whole client API, valid and invalid, to our member and a real one in lockstep: every field, every
- * code and every text is equal, but for what `differential/known-differences.ts` lists.
+ * code and every text is equal, but for what `differential/known-differences.ts` lists. Ours is a 3.7 beside a 3.7, and else a 3.6.
  *
  *   DIFF_SEED=1,2 DIFF_COUNT=5000  these seeds, each of so many requests, instead of the short run; CI makes 20,000 in all
  *   DIFF_KEEP=3,17,40             only these of its requests: how a failure says it can be replayed
@@ -33,7 +33,7 @@ describeWithEach("random requests have the same answers as of etcd", ["installed
         count,
         target: minor as Target,
         real: [etcd],
-        ours: [process.execPath, await ourEtcd()],
+        ours: [process.execPath, await ourEtcd(), ...(minor === "3.7" ? [] : ["--compatible-with=3.6"])],
         ...(DIFF_KEEP === undefined ? {} : { keep: DIFF_KEEP.split(",").map(Number) }),
         ...(DIFF_ALL === undefined ? {} : { each: printer(Number(DIFF_ALL)) }),
         ...(DIFF_TRACE === undefined ? {} : { trace: (line: string) => process.stdout.write(`${line.slice(0, 2000)}\n`) }),

@@ -125,7 +125,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
   });
 
   it("saves, opens, copies and deletes another lab, with its links and names", async () => {
-    const shape = { voters: 0, learners: 0, spare: 1, tls: false, auth: false, flags: "3.6", flavour: "systemd", kubernetes: false } as const;
+    const shape = { voters: 0, learners: 0, spare: 1, tls: false, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: false } as const;
     const { id } = await lab.ask("labs.create", { name: "small", shape });
     await laptop.run("quorum-lab", "sh", "--lab", id, "-c", "echo kept > 12:00; ln -s 12:00 latest");
     const { path } = await lab.ask("labs.save", { id, stopFirst: false });

@@ -86,6 +86,7 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
       stored("data/quorum-lab/lab"),
       `
       until [ "$(etcdctl endpoint health --cluster 2>&1 | grep -c 'is healthy')" = 3 ]; do sleep 0.2; done
+      etcdctl endpoint status --cluster -w json | jq -r '.[].Status | .version + " on " + .storageVersion' | uniq
       etcdctl get --prefix /app/ --count-only --write-out=fields | grep -E 'Revision|Count'
       etcdctl endpoint hashkv --cluster | cut -d, -f2-
       etcdctl get --print-value-only /app/umlaut
@@ -105,6 +106,7 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
       `,
     );
     expect(said.split("\n")).toEqual([
+      "3.6.14 on 3.6.0",
       '"Revision" : 57',
       '"Count" : 40',
       ...Array<string>(3).fill(" 2126009815, 57"),

@@ -102,6 +102,12 @@ inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
     await says("systemctl stop containerd; crictl ps; systemctl start containerd", "containerd.sock: connect: no such file");
   });
 
+  it("another tag of the image upgrades the member, and the tools in its pod", async () => {
+    await out("sed -i 's/etcd:3.6.14-0/etcd:3.7.1-0/' /etc/kubernetes/manifests/etcd.yaml");
+    await soon("curl -s http://127.0.0.1:2381/metrics | grep ^etcd_cluster_version", 'cluster_version="3.7"');
+    await soon("crictl exec $(crictl ps -q --name etcd) etcdctl version; etcdctl version", /version: 3\.7\.1\n[^]*version: 3\.6\.14/);
+  });
+
   it("kubectl finds pods by their owners and labels", async () => {
     await out("kubectl create job j --image=busybox -- true; kubectl create deployment d --image=nginx --replicas=2");
     await soon("kubectl logs job/j && echo found", /busybox[^]*^found/m);
@@ -119,5 +125,30 @@ inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
   it("metrics on 0.0.0.0 answer at the host's address", async () => {
     await out("sed -i 's#metrics-urls=http://127.0.0.1#metrics-urls=http://0.0.0.0#' /etc/kubernetes/manifests/etcd.yaml");
     await soon("pgrep -f 0.0.0.0:2381 && curl -s http://$(hostname -I | tr -d ' '):2381/health", '"health":"true"');
+  });
+});
+
+inLab("on hosts with etcd 3.6", { voters: 1, etcd: "3.6" }, () => {
+  const VERSIONS = "etcdctl endpoint status -w json | jq -r '.[].Status | .version + \" on \" + .storageVersion'";
+  const install = (version: string): string =>
+    `curl -sL https://github.com/etcd-io/etcd/releases/download/v${version}/etcd-v${version}-linux-amd64.tar.gz | tar xz -C /opt
+     systemctl stop etcd; cp /opt/etcd-v${version}-linux-amd64/etcd* /usr/local/bin/; systemctl start etcd; echo "start $?"`;
+
+  it("members and tools are 3.6, with its help", async () => {
+    await soon(VERSIONS, "3.6.14 on 3.6.0");
+    expect(await out("etcd --version | head -1; etcdctl version | head -1; etcdutl version | head -1; etcdctl --help | head -1")).toBe(
+      "etcd Version: 3.6.14\netcdctl version: 3.6.14\netcdutl version: 3.6.14\nNAME:",
+    );
+  });
+
+  it("a downloaded release upgrades them, and the way back leads over a downgrade", async () => {
+    await says(`etcdctl put kept yes; ${install("3.7.2")}`, "start 0");
+    await soon(VERSIONS, "3.7.2 on 3.7.0");
+    await says("etcdctl version", "etcdctl version: 3.7.2");
+    await says(`${install("3.6.9")}; journalctl -u etcd -n 12 -o cat`, /start 1\n[^]*version \\"3.7.0\\" is not supported/);
+    await says("/opt/etcd-v3.7.2-linux-amd64/etcd --version", "etcd Version: 3.7.2");
+    await says(`${install("3.7.2")}; etcdctl downgrade enable 3.6`, "Downgrade enable success");
+    await soon(VERSIONS, "3.7.2 on 3.6.0");
+    await says(`${install("3.6.9")}; ${VERSIONS}; etcdctl get kept`, "start 0\n3.6.9 on 3.6.0\nkept\nyes");
   });
 });

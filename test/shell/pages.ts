@@ -9,6 +9,7 @@ import { commandsOf } from "../../core/hosts/shell/language/syntax.ts";
 import { labPrograms } from "../../core/hosts/shell/programs.ts";
 import { ShellSession } from "../../core/hosts/shell/shell-session.ts";
 import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { usualEtcd } from "../../core/lab/contract/labs.ts";
 
 /** Host, lines, and what they must print; a pattern that is not there at once is waited for by running the lines again. */
 export type Pasted = readonly [host: string, lines: string, says: RegExp | string, when?: "eventually"];
@@ -45,7 +46,18 @@ export class PagesLab {
 
   static async open(shape: Partial<NonNullable<Parameters<typeof createLab>[0]["shape"]>>): Promise<PagesLab> {
     const folder = mkdtempSync(join(tmpdir(), "quorum-lab-pages-"));
-    const whole = { voters: 3, learners: 0, spare: 0, tls: false, auth: false, flags: "3.6", flavour: "systemd", kubernetes: false, ...shape } as const;
+    const whole = {
+      voters: 3,
+      learners: 0,
+      spare: 0,
+      tls: false,
+      auth: false,
+      etcd: usualEtcd(shape.flavour ?? "systemd"),
+      flags: "3.6",
+      flavour: "systemd",
+      kubernetes: false,
+      ...shape,
+    } as const;
     const lab = await createLab({
       folder,
       name: "pages",

@@ -72,10 +72,10 @@ export class Stage {
   }
 
   /** A new cluster with clients and watchers. */
-  async begin(members = 3): Promise<void> {
+  async begin(members = 3, settings: Host["settings"] = {}): Promise<void> {
     const { world } = this;
     world.founders = Array.from({ length: members }, (_, at) => `m${at + 1}`);
-    for (const name of world.founders) world.addHost(name).start();
+    for (const name of world.founders) Object.assign(world.addHost(name), { settings }).start();
     await this.whenFounded();
     this.serve();
   }

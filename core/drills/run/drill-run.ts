@@ -23,6 +23,7 @@ import type { CommandLine, Report, TimelineLine } from "./report.ts";
 import { type CheckOutcome, score } from "./score.ts";
 import { Watchman } from "./watchman.ts";
 import { Writer } from "./writer.ts";
+import { PLAIN_SHAPE, usualEtcd } from "../../lab/contract/labs.ts";
 
 export interface DrillRunOptions {
   readonly library: DrillLibrary;
@@ -99,7 +100,7 @@ export class DrillRun {
       ...(options.otherBlocks !== undefined && { otherBlocks: options.otherBlocks }),
       name: options.name,
       members: hosts,
-      shape: { voters: hosts, learners: 0, spare: 0, tls, auth: false, flags: "3.6", flavour, kubernetes },
+      shape: { ...PLAIN_SHAPE, voters: hosts, tls, etcd: usualEtcd(flavour), flavour, kubernetes },
       founders: members,
       version: options.version,
       clock: options.clock,

@@ -36,7 +36,16 @@ async function scene(quotaBytes = 0, backend = new MemoryBackend()): Promise<Sce
   const store = await openStore({ backend, clock, leases: lessor });
   const cluster = new Cluster({ clusterId: 0xc1n, localId: 1n }, backend);
   const alarms = new AlarmStore(backend);
-  const applier = createApplier({ store, lessor, cluster, alarms, quota: new Quota(quotaBytes), auth: authOf(backend), backend: () => backend });
+  const applier = createApplier({
+    since37: false,
+    store,
+    lessor,
+    cluster,
+    alarms,
+    quota: new Quota(quotaBytes),
+    auth: authOf(backend),
+    backend: () => backend,
+  });
   let index = 0;
   const apply = (request: Partial<InternalRaftRequest>): ApplyResult | undefined =>
     applier.apply(InternalRaftRequest.decode(InternalRaftRequest.encode(InternalRaftRequest.create(request))), ++index, 3, true);
@@ -307,7 +316,7 @@ describe("membership through the log", () => {
 describe("entries that the backend has already", () => {
   it("do not touch keys", async () => {
     const { store, lessor, cluster, alarms, backend } = await scene();
-    const applier = createApplier({ store, lessor, cluster, alarms, quota: new Quota(0), auth: authOf(backend), backend: () => backend });
+    const applier = createApplier({ since37: false, store, lessor, cluster, alarms, quota: new Quota(0), auth: authOf(backend), backend: () => backend });
     expect(applier.apply(InternalRaftRequest.create({ put: put("a") }), 1, 1, false)).toBeUndefined();
     expect(applier.apply(InternalRaftRequest.create({ clusterVersionSet: { ver: "3.5.0" } }), 2, 1, false)).toEqual({});
     expect([store.revision(), cluster.version(), backend.get("cluster", bytes("clusterVersion"))]).toEqual([1, "3.5.0", undefined]);

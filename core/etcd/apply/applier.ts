@@ -21,6 +21,8 @@ import { executeDeleteRange, executePut, executeReadOnlyTxn, executeTxn, isReadO
 import { requestCost, type Quota } from "./quota.ts";
 
 export interface ApplierOptions {
+  /** It answers as 3.7 does. What is changed is the same: members of both versions share a log. */
+  readonly since37: boolean;
   readonly store: Store;
   readonly lessor: Lessor;
   readonly cluster: Cluster;
@@ -110,12 +112,12 @@ class StateApplier implements Applier {
   }
 
   private execute(request: InternalRaftRequest, index: number, term: number): ApplyResult {
-    const { store, lessor } = this.options;
+    const { store, lessor, since37 } = this.options;
     if (request.put !== undefined) return { response: this.put(request.put) };
     if (request.txn !== undefined) {
       const { txn } = request;
       if (isReadOnlyTxn(txn)) return { response: executeReadOnlyTxn(store, txn) };
-      return { response: executeTxn(store, () => store.write(), lessor, txn) };
+      return { response: executeTxn(store, () => store.write(), lessor, txn, since37) };
     }
     if (request.range !== undefined) return { response: executeRange(store, request.range) };
     if (request.deleteRange !== undefined) return { response: this.deleteRange(request.deleteRange) };
@@ -131,6 +133,7 @@ class StateApplier implements Applier {
     }
     if (request.alarm !== undefined) return { response: this.alarm(request.alarm) };
     const auth = applyAuth(this.options.auth, request, {
+      statusIsPublic: since37,
       info: authInfoOf(request),
       header: () => this.header(term),
       tokenIndex: index - tokenLag(this.options.cluster.version()),

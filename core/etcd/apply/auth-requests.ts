@@ -26,6 +26,8 @@ export type AuthResponse =
 
 /** Where a request for a token stands in the log, for tokens that name a place in it. */
 export interface AuthEntry {
+  /** everybody may ask whether authentication is on, as in 3.7 */
+  readonly statusIsPublic: boolean;
   readonly info: AuthInfo | undefined;
   readonly header: () => pb.ResponseHeader;
   readonly tokenIndex: number;
@@ -51,7 +53,7 @@ export function applyAuth(auth: AuthStore, request: InternalRaftRequest, entry: 
     return pb.AuthRoleGetResponse.create({ header: entry.header(), perm: auth.permissionsOf(authRoleGet.role) as Permission[] });
   }
   if (!needsAdmin(request)) return undefined;
-  auth.checkAdmin(entry.info);
+  if (request.authStatus === undefined || !entry.statusIsPublic) auth.checkAdmin(entry.info);
   return administer(auth, request, entry.header);
 }
 

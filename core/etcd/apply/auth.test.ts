@@ -36,7 +36,7 @@ beforeEach(async () => {
   const store = await openStore({ backend, clock, leases: lessor });
   auth = new AuthStore({ backend, tokens: new NoTokens(), log: () => undefined });
   const cluster = new Cluster({ clusterId: 0xc1n, localId: 1n }, backend);
-  const applier = createApplier({ store, lessor, cluster, alarms: new AlarmStore(backend), quota: new Quota(0), auth, backend: () => backend });
+  const applier = createApplier({ since37: false, store, lessor, cluster, alarms: new AlarmStore(backend), quota: new Quota(0), auth, backend: () => backend });
   let index = 0;
   ask = (username, request) => {
     const header = RequestHeader.create({ username, authRevision: auth.revision });

@@ -67,7 +67,7 @@ export function executeDeleteRange(transaction: WriteTransaction, request: Delet
  */
 export function executeReadOnlyTxn(view: ReadView, request: TxnRequest): TxnResponse {
   const path = choose(view, request);
-  checkPath(view, undefined, path);
+  checkPath(view, path);
   return respond(path, view.revision(), (operation) =>
     ResponseOp.create(operation.requestRange === undefined ? {} : { responseRange: executeRange(view, operation.requestRange) }),
   );
@@ -76,11 +76,16 @@ export function executeReadOnlyTxn(view: ReadView, request: TxnRequest): TxnResp
 /**
  * @param view the store, before the transaction
  * @param begin opens the transaction, once everything is checked
+ * @param leaseFirst a put is refused for its lease before it is for its key, as one by itself is; before 3.7 it was the other way round
  * @throws EtcdError Compacted | FutureRevision | LeaseNotFound | KeyNotFound; nothing is changed then
  */
-export function executeTxn(view: ReadView, begin: () => WriteTransaction, leases: LeaseLookup, request: TxnRequest): TxnResponse {
+export function executeTxn(view: ReadView, begin: () => WriteTransaction, leases: LeaseLookup, request: TxnRequest, leaseFirst: boolean): TxnResponse {
   const path = choose(view, request);
-  checkPath(view, leases, path);
+  checkPath(view, path, (put) => {
+    if (leaseFirst) checkLease(leases, put);
+    checkKept(view, put);
+    if (!leaseFirst) checkLease(leases, put);
+  });
   const transaction = begin();
   const response = run(transaction, path);
   response.header!.revision = transaction.revision();
@@ -116,16 +121,12 @@ function choose(view: ReadView, request: TxnRequest): Path {
 }
 
 /** In the order of the operations: the first that cannot be done is what the client hears of. */
-function checkPath(view: ReadView, leases: LeaseLookup | undefined, path: Path): void {
+function checkPath(view: ReadView, path: Path, checkPut?: (request: PutRequest) => void): void {
   let next = 0;
   for (const { requestRange, requestPut, requestTxn } of path.operations) {
     if (requestRange !== undefined) checkRange(view, requestRange);
-    // of a put inside a transaction etcd looks for the key first, of one by itself for the lease
-    if (requestPut !== undefined) {
-      checkKept(view, requestPut);
-      if (leases !== undefined) checkLease(leases, requestPut);
-    }
-    if (requestTxn !== undefined) checkPath(view, leases, path.nested[next++]!);
+    if (requestPut !== undefined) checkPut?.(requestPut);
+    if (requestTxn !== undefined) checkPath(view, path.nested[next++]!, checkPut);
   }
 }
 

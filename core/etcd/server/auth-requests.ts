@@ -7,6 +7,7 @@ import { InternalAuthenticateRequest } from "../../ground/proto/gen/internalpb.t
 import type { AuthCalls, RequestContext } from "./api.ts";
 import { throughRaft } from "./kv-requests.ts";
 import type { MemberParts } from "./member-parts.ts";
+import { isSince37 } from "../../ground/platform/etcd-versions.ts";
 
 export class AuthRequests implements AuthCalls {
   constructor(private readonly parts: MemberParts) {}
@@ -27,7 +28,7 @@ export class AuthRequests implements AuthCalls {
     if (!this.beforeVersion35()) return this.propose({ authStatus: request }, context);
     // an entry of this kind would end a 3.4 member
     await this.parts.reads.wait();
-    await this.parts.gate.requireAdmin(context);
+    if (!isSince37(this.parts.options.version)) await this.parts.gate.requireAdmin(context);
     const { auth } = this.parts.state;
     return pb.AuthStatusResponse.create({ enabled: auth.enabled, authRevision: auth.revision });
   }

@@ -11,10 +11,9 @@ import { MaintenanceRequests } from "./maintenance-requests.ts";
 import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { memberMetrics } from "./metrics.ts";
-import { SERVER_VERSION } from "./options.ts";
 
 export class MemberServer implements EtcdServer {
-  readonly serverVersion = SERVER_VERSION;
+  readonly serverVersion: string;
   readonly kv: KvRequests;
   readonly leases: LeaseRequests;
   readonly cluster: ClusterRequests;
@@ -24,6 +23,7 @@ export class MemberServer implements EtcdServer {
   readonly gate: GateCalls;
 
   constructor(private readonly parts: MemberParts) {
+    this.serverVersion = parts.options.version;
     this.auth = new AuthRequests(parts);
     this.kv = new KvRequests(parts);
     this.leases = new LeaseRequests(parts);

@@ -7,7 +7,7 @@ import { computeClusterId } from "../membership/ids.ts";
 import { bootstrapMembers, InitialClusterError, parseInitialCluster, printInitialCluster } from "../membership/initial-cluster.ts";
 import { type Member, formatMember, parseId } from "../membership/member.ts";
 import { hex } from "./log.ts";
-import { type MemberOptions, MIN_CLUSTER_VERSION, SERVER_VERSION, requestTimeoutMs } from "./options.ts";
+import { type MemberOptions, MIN_CLUSTER_VERSION, requestTimeoutMs } from "./options.ts";
 import type { PeerCalls } from "./peer-calls.ts";
 import { type Remote, RemoteError } from "./remote.ts";
 import { clusterVersionOf, compareVersions, parseVersion, printVersion } from "./semver.ts";
@@ -210,7 +210,7 @@ async function checkCompatible({ options, calls, log }: JoiningParts, others: re
     const versions = await calls.versions(peer, timeoutMs);
     if (versions !== undefined) known.push({ id: hex(peer.id), text: versions.cluster });
   }
-  const own = clusterVersionOf(parseVersion(SERVER_VERSION)!);
+  const own = clusterVersionOf(parseVersion(options.version)!);
   const downgrading = await calls.downgradeEnabled(others, timeoutMs);
   const highest = downgrading ? { ...own, minor: own.minor + 1 } : own;
   const lowest = downgrading ? highest : parseVersion(MIN_CLUSTER_VERSION)!;

@@ -7,9 +7,9 @@ import type { DatabaseStream, RequestContext } from "./api.ts";
 import { throughRaft } from "./kv-requests.ts";
 import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
-import { SERVER_VERSION } from "./options.ts";
 import { detectSchema } from "./schema-version.ts";
 import { clusterVersionOf, compareVersions, downgradeTargetOf, parseVersion, printVersion } from "./semver.ts";
+import { isSince37, minorOf } from "../../ground/platform/etcd-versions.ts";
 
 /** As a client's own deadline; etcd waits as long as the call lives. */
 const MOVE_LEADER_MAX_MS = 60_000;
@@ -32,14 +32,16 @@ export class MaintenanceRequests {
   }
 
   status(): pb.StatusResponse {
-    const { state, applying, standing } = this.parts;
+    const { state, applying, standing, options } = this.parts;
     const downgrade = state.cluster.downgradeInfo();
     const errors: string[] = [];
     if (standing.lead === NONE) errors.push(new EtcdError("NoLeader").message);
+    // as the library of protobuf prints them that each version has
+    const end = isSince37(options.version) ? "" : " ";
     for (const alarm of state.alarms.list(pb.AlarmType.NONE))
-      errors.push(`${alarm.memberID === 0n ? "" : `memberID:${alarm.memberID} `}alarm:${alarmName(alarm.alarm)} `);
+      errors.push(`${alarm.memberID === 0n ? "" : `memberID:${alarm.memberID} `}alarm:${alarmName(alarm.alarm)}${end}`);
     return pb.StatusResponse.create({
-      version: SERVER_VERSION,
+      version: options.version,
       dbSize: state.backend.size(),
       dbSizeInUse: state.backend.sizeInUse(),
       dbSizeQuota: state.quota.bytes,
@@ -54,7 +56,7 @@ export class MaintenanceRequests {
     });
   }
 
-  /** "3.6.0"; 3.5.0 where the schema has a term and no version of its own; undefined for one still older. */
+  /** "3.7.0"; 3.5.0 where the schema has a term and no version of its own; undefined for one still older. */
   storageVersion(): string | undefined {
     const { backend } = this.parts.state;
     return detectSchema(backend);
@@ -124,7 +126,7 @@ export class MaintenanceRequests {
         throw new StatusError(Code.Unknown, "etcdserver: unknown method");
     }
     const version = cluster.version();
-    return pb.DowngradeResponse.create({ version: version === undefined ? "" : version.split(".").slice(0, 2).join(".") });
+    return pb.DowngradeResponse.create({ version: version === undefined ? "" : minorOf(version) });
   }
 
   async cancelDowngrade(): Promise<void> {

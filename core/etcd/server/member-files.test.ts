@@ -13,7 +13,7 @@ it("a data-dir that cannot be had is told in etcd's words", async () => {
     const file = join(folder, "file");
     writeFileSync(file, "");
     const dataDir = join(file, "d");
-    const opened = openFiles(nodeDisk, nodeClock, { dataDir, walDir: undefined, backend: {}, stop: undefined }, silentLog);
+    const opened = openFiles(nodeDisk, nodeClock, { version: "3.7.4", dataDir, walDir: undefined, backend: {}, stop: undefined }, silentLog);
     await expect(opened).rejects.toMatchObject({ code: "ENOTDIR", message: `cannot access data directory: mkdir ${dataDir}: not a directory` });
   } finally {
     rmSync(folder, { recursive: true, force: true });

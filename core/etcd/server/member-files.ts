@@ -10,7 +10,8 @@ import { decodeV2Snapshot } from "../membership/v2-snapshot.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import { asidePath, type Disk, DiskError } from "../../ground/platform/disk.ts";
 import { untilUnlocked } from "../../ground/platform/until-unlocked.ts";
-import type { Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import { Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import type { Snapshot as WalSnapshot } from "../../ground/proto/gen/walpb.ts";
 import { Snapshotter } from "../snap/snapshotter.ts";
 import { SnapError } from "../snap/snap-error.ts";
 import { type WalContents, validSnapshotEntries, walExists } from "../wal/read-records.ts";
@@ -21,6 +22,7 @@ import { CONSISTENT_INDEX_KEY, consistentIndexOf } from "./database-marks.ts";
 import { printMs } from "./durations.ts";
 import type { Log } from "./log.ts";
 import { validateSchema } from "./schema-version.ts";
+import { isSince37 } from "../../ground/platform/etcd-versions.ts";
 
 /** Files that contradict each other. The text is etcd's where it has one. */
 class MemberFilesError extends Error {
@@ -52,6 +54,8 @@ export interface OpenFiles {
 }
 
 export interface FilesOptions {
+  /** of this program */
+  readonly version: string;
   readonly dataDir: string;
   readonly walDir: string | undefined;
   readonly backend: BackendOptions;
@@ -99,12 +103,10 @@ export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions,
     log.info("restore consistentIndex", { index });
     let snapshot: Snapshot | undefined;
     if (haveWal) {
-      snapshot = await snapshotter.loadNewest(await validSnapshotEntries(disk, names.wal));
+      snapshot = await newestSnapshot(snapshotter, await validSnapshotEntries(disk, names.wal), options.version, log);
       if (snapshot === undefined) log.info("No snapshot found. Recovering WAL from scratch!");
       else {
         const { metadata } = snapshot;
-        refuseV2Keys(snapshot);
-        log.info("recovered v2 store from snapshot", { "snapshot-index": metadata.index, "snapshot-size": `${snapshot.data?.length ?? 0} B` });
         if (metadata.index > (hadDatabase ? index : 0)) {
           log.info("Recovering from snapshot backend", { "consistent-index": index, "snapshot-index": metadata.index });
           // its lock goes last, lest somebody who waits for it comes between
@@ -122,13 +124,29 @@ export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions,
     }
     if (hadDatabase) {
       log.info("recovered v3 backend", { "backend-size-bytes": backend.size(), "backend-size-in-use-bytes": backend.sizeInUse() });
-      validateSchema(backend, log);
+      validateSchema(backend, options.version, log);
     }
     return { names, snapshotter, backend, haveWal, hadDatabase, snapshot };
   } catch (error) {
     await backend.close();
     throw error;
   }
+}
+
+/** The snapshot from which the log is read. 3.7 needs no file of it: the log's own record tells where it is, and who belonged then. */
+async function newestSnapshot(snapshotter: Snapshotter, recorded: readonly WalSnapshot[], version: string, log: Log): Promise<Snapshot | undefined> {
+  const filed = await snapshotter.loadNewest(recorded);
+  if (filed !== undefined) refuseV2Keys(filed);
+  if (!isSince37(version)) {
+    if (filed !== undefined)
+      log.info("recovered v2 store from snapshot", { "snapshot-index": filed.metadata.index, "snapshot-size": `${filed.data?.length ?? 0} B` });
+    return filed;
+  }
+  const { index = 0, term = 0, confState } = recorded.at(-1) ?? {};
+  // a record of 3.4 does not tell who belonged
+  if (index === 0 || confState === undefined) return filed;
+  log.info("constructed a snapshot from WAL record", { "snapshot-index": index, "walSnaps-count": recorded.length });
+  return filed?.metadata.index === index ? filed : Snapshot.create({ metadata: { index, term, confState } });
 }
 
 /** The member's database, when no other program has it. */

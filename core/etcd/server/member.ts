@@ -54,7 +54,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
     state.cluster.onMemberChange((change) => this.follow(change));
     state.cluster.onVersionChange((version, before) => {
       // what such a cluster writes from now on this program need not understand
-      refuseDowngrade(version, log);
+      refuseDowngrade(version, options.version, log);
       log.info(before === undefined ? "set initial cluster version" : "updated cluster version", {
         "cluster-version": version,
         ...(before === undefined ? {} : { from: before }),

@@ -9,7 +9,8 @@ import { NONE } from "../raft/index.ts";
 import type { MetricSample } from "./api.ts";
 import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
-import { BETA_GATES, SERVER_VERSION } from "./options.ts";
+import { BETA_GATES } from "./options.ts";
+import { minorOf } from "../../ground/platform/etcd-versions.ts";
 
 type Labels = MetricSample["labels"];
 
@@ -31,10 +32,10 @@ function* serverMetrics(parts: MemberParts): IterableIterator<MetricSample> {
   yield one("etcd_server_is_leader", standing.isLeader ? 1 : 0);
   yield one("etcd_server_is_learner", state.cluster.isLocalLearner() ? 1 : 0);
   yield one("etcd_server_id", 1, { server_id: hex(memberId) });
-  yield one("etcd_server_version", 1, { server_version: SERVER_VERSION });
+  yield one("etcd_server_version", 1, { server_version: options.version });
   yield one("etcd_server_go_version", 1, { server_go_version: `node${process.version}` });
   const clusterVersion = state.cluster.version();
-  if (clusterVersion !== undefined) yield one("etcd_cluster_version", 1, { cluster_version: clusterVersion.split(".").slice(0, 2).join(".") });
+  if (clusterVersion !== undefined) yield one("etcd_cluster_version", 1, { cluster_version: minorOf(clusterVersion) });
   // the gates that switch a whole stage on are never on by themselves
   for (const [name, on] of [["AllAlpha", false], ["AllBeta", false], ...Object.entries(options.gates)] as const)
     yield one("etcd_server_feature_enabled", on ? 1 : 0, { name, stage: name === "AllBeta" || BETA_GATES.includes(name) ? "BETA" : "ALPHA" });

@@ -1,9 +1,11 @@
 /**
  * Everything a member is started with, already checked for form: what the command line, environment and config file of
- * `bin/etcd` come down to. Durations are milliseconds, sizes bytes. Defaults are etcd 3.6's (server/embed/config.go).
+ * `bin/etcd` come down to. Durations are milliseconds, sizes bytes. Defaults are etcd's (server/embed/config.go).
  */
 
 export interface MemberOptions {
+  /** the etcd that it is, "3.7.4": to clients, to peers, and in the data that it writes and refuses */
+  readonly version: string;
   readonly name: string;
   readonly dataDir: string;
   /** undefined: <data-dir>/member/wal */
@@ -73,17 +75,6 @@ export const BETA_GATES: readonly string[] = ["TxnModeWriteWithSharedBuffer", "F
 
 export type AutoCompaction = { readonly mode: "periodic"; readonly retentionMs: number } | { readonly mode: "revision"; readonly retention: number };
 
-/** What this program says it is to clients, peers and in Status. */
-export let SERVER_VERSION = "3.6.14";
-
-/**
- * From here on this process is etcd of that version as far as upgrades and downgrades go by it: what it announces, which schema it
- * writes and which data it refuses. For labs in which a rolling upgrade is practised; all else stays as it is. To be called before
- * anything is started.
- */
-export function actAs(version: string): void {
-  SERVER_VERSION = version;
-}
 /** Oldest cluster that it can be a member of. */
 export const MIN_CLUSTER_VERSION = "3.0.0";
 

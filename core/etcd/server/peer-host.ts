@@ -3,9 +3,11 @@ import type { MemberServer } from "./etcd-server.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { encodeMembers } from "./members-json.ts";
 import { PeerHttp } from "./peer-http.ts";
-import { SERVER_VERSION } from "./options.ts";
 
-export function memberPeerHttp({ leases, cluster, maintenance }: MemberServer, { state, log, clusterId, reads, standing, applying }: MemberParts): PeerHttp {
+export function memberPeerHttp(
+  { leases, cluster, maintenance, serverVersion }: MemberServer,
+  { state, log, clusterId, reads, standing, applying }: MemberParts,
+): PeerHttp {
   return new PeerHttp(
     {
       clusterId,
@@ -14,7 +16,7 @@ export function memberPeerHttp({ leases, cluster, maintenance }: MemberServer, {
         await cluster.promote({ ID: id }, { signal, token });
       },
       versions: () => ({
-        etcdserver: SERVER_VERSION,
+        etcdserver: serverVersion,
         etcdcluster: state.cluster.version() ?? "not_decided",
         storage: maintenance.storageVersion() ?? "unknown",
       }),

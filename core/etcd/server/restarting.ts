@@ -18,9 +18,9 @@ import { forceNewCluster } from "./force-new-cluster.ts";
 import { BootstrapError } from "./joining.ts";
 import { type Log, hex } from "./log.ts";
 import type { OpenFiles } from "./member-files.ts";
-import { SERVER_VERSION } from "./options.ts";
 import { clusterVersionOf, compareVersions, parseVersion } from "./semver.ts";
 import type { MemberState } from "./state.ts";
+import { minorOf } from "../../ground/platform/etcd-versions.ts";
 
 interface Identity {
   readonly memberId: bigint;
@@ -153,15 +153,16 @@ function takeUpPromotions({ cluster, backend }: MemberState, data: Buffer, log: 
 /**
  * What a restarted member knows of its cluster.
  * @param confState who belongs by the word of the log
+ * @param own version of this program
  * @throws BootstrapError the cluster runs in a version newer than this program
  * @throws UnknownMember
  */
-export function tellRecovered({ cluster }: MemberState, { memberId, clusterId }: Identity, confState: ConfState, log: Log): void {
+export function tellRecovered({ cluster }: MemberState, { memberId, clusterId }: Identity, confState: ConfState, own: string, log: Log): void {
   const { enabled, targetVersion } = cluster.downgradeInfo();
-  if (enabled) log.info("cluster is downgrading to target version", { "target-cluster-version": targetVersion, "current-server-version": SERVER_VERSION });
+  if (enabled) log.info("cluster is downgrading to target version", { "target-cluster-version": targetVersion, "current-server-version": own });
   const version = cluster.version();
-  refuseDowngrade(version, log);
-  if (version !== undefined) log.info("enabled capabilities for version", { "cluster-version": version.split(".").slice(0, 2).join(".") });
+  refuseDowngrade(version, own, log);
+  if (version !== undefined) log.info("enabled capabilities for version", { "cluster-version": minorOf(version) });
   for (const { id, peerUrls, isLearner } of cluster.members()) {
     log.info("recovered/added member from store", {
       "cluster-id": hex(clusterId),
@@ -171,7 +172,7 @@ export function tellRecovered({ cluster }: MemberState, { memberId, clusterId }:
       "recovered-remote-peer-is-learner": isLearner,
     });
   }
-  if (version !== undefined) log.info("set cluster version from store", { "cluster-version": version.split(".").slice(0, 2).join(".") });
+  if (version !== undefined) log.info("set cluster version from store", { "cluster-version": minorOf(version) });
   if (belongs(memberId, confState) && cluster.member(memberId) === undefined && !cluster.isRemoved(memberId)) throw new UnknownMember(memberId, clusterId);
 }
 
@@ -202,9 +203,9 @@ class UnknownMember extends Error {
 }
 
 /** A cluster that runs in a newer version than this program cannot go on with it. @throws BootstrapError */
-export function refuseDowngrade(version: string | undefined, log: Log): void {
+export function refuseDowngrade(version: string | undefined, ownVersion: string, log: Log): void {
   const cluster = parseVersion(version);
-  const own = clusterVersionOf(parseVersion(SERVER_VERSION)!);
+  const own = clusterVersionOf(parseVersion(ownVersion)!);
   if (cluster === undefined || compareVersions(own, cluster) >= 0) return;
   const text = "invalid downgrade; server version is lower than determined cluster version";
   log.error(text, { "current-server-version": `${own.major}.${own.minor}.0`, "determined-cluster-version": `${cluster.major}.${cluster.minor}` });

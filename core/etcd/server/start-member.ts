@@ -40,7 +40,7 @@ import { type OpenFiles, openFiles, openWal } from "./member-files.ts";
 import { Member } from "./member.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { MemberServer } from "./etcd-server.ts";
-import { type MemberOptions, MIN_CLUSTER_VERSION, SERVER_VERSION, electionTicks, requestTimeoutMs } from "./options.ts";
+import { type MemberOptions, MIN_CLUSTER_VERSION, electionTicks, requestTimeoutMs } from "./options.ts";
 import { PasswordWorker } from "./password-worker.ts";
 import { PeerCalls } from "./peer-calls.ts";
 import { memberPeerHttp } from "./peer-host.ts";
@@ -187,7 +187,7 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
     meters.v2Tree.read("getRecursive", files.snapshot === undefined ? 1 : 3);
     const beginning = whereToGoOn(state, files, contents, options.maxLearners, log);
     if (options.forceNewCluster && contents !== undefined) await forceAlone(state, beginning, { memberId, clusterId }, contents, wal, log);
-    if (contents !== undefined) tellRecovered(state, { memberId, clusterId }, beginning.confState, log);
+    if (contents !== undefined) tellRecovered(state, { memberId, clusterId }, beginning.confState, options.version, log);
     else if (first?.isNew === true) refuseForeignDatabase(state, { memberId, clusterId });
     checkLearners(options, state.cluster.members());
     return { state, beginning };
@@ -263,7 +263,7 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
     localId: memberId,
     clusterId,
     localUrls: () => state.cluster.member(memberId)?.peerUrls ?? options.advertisePeerUrls,
-    version: SERVER_VERSION,
+    version: options.version,
     minClusterVersion: MIN_CLUSTER_VERSION,
     clock,
     random: environment.random,
@@ -330,20 +330,21 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
   const server = new MemberServer(parts);
   const serverVersions = async (): Promise<ReadonlyMap<string, string | undefined>> => {
     const asked = state.cluster.members().map(async (one): Promise<[string, string | undefined]> => {
-      if (one.id === memberId) return [hex(one.id), SERVER_VERSION];
+      if (one.id === memberId) return [hex(one.id), options.version];
       return [hex(one.id), (await calls.versions(one, timeoutMs))?.server];
     });
     return new Map(await Promise.all(asked));
   };
   const versions = new VersionMonitor(
     {
+      ownVersion: options.version,
       isLeader: () => standing.isLeader,
       clusterVersion: () => state.cluster.version(),
       downgrade: () => ({ enabled: state.cluster.downgradeInfo().enabled, target: state.cluster.downgradeInfo().targetVersion }),
       serverVersions,
       proposeClusterVersion: (version) => proposeClusterVersion(parts, version),
       storageVersion: () => server.maintenance.storageVersion(),
-      setStorageVersion: (version) => migrateSchema(state.backend, version, state.consistentIndex.term > 0, log),
+      setStorageVersion: (version) => migrateSchema(state.backend, version, options.version, state.consistentIndex.term > 0, log),
       cancelDowngrade: () => server.maintenance.cancelDowngrade(),
     },
     clock,
@@ -393,7 +394,7 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
   const peers = memberPeerHttp(server, parts);
   log.info("starting etcd server", {
     "local-member-id": hex(memberId),
-    "local-server-version": SERVER_VERSION,
+    "local-server-version": options.version,
     "cluster-id": hex(clusterId),
     "cluster-version": state.cluster.version() ?? "to_be_decided",
   });
@@ -429,7 +430,12 @@ async function open(
   joining: { readonly remote: Remote; readonly calls: PeerCalls },
 ): Promise<Opened> {
   const { clock, log, addressBook } = environment;
-  const files = await openFiles(disk, clock, { dataDir: options.dataDir, walDir: options.walDir, backend, stop: environment.stop }, log);
+  const files = await openFiles(
+    disk,
+    clock,
+    { version: options.version, dataDir: options.dataDir, walDir: options.walDir, backend, stop: environment.stop },
+    log,
+  );
   try {
     await defragmentAtStart(files, options, log);
     const parts = { options, addressBook, clock, log, discover: environment.discover, ...joining };

@@ -16,6 +16,7 @@ import { printMs } from "./durations.ts";
 import { hex, type Log } from "./log.ts";
 import type { MemberOptions } from "./options.ts";
 import { parseVersion } from "./semver.ts";
+import { isSince37 } from "../../ground/platform/etcd-versions.ts";
 
 /** etcd's interval between two checkpoints of a lease's time. */
 const CHECKPOINT_EVERY_MS = 5 * 60_000;
@@ -47,7 +48,7 @@ export class MemberState {
     readonly auth: AuthStore,
     readonly bcryptCost: number,
   ) {
-    this.applier = createApplier({ store, lessor, cluster, alarms, quota, auth, backend: () => this.current });
+    this.applier = createApplier({ since37: isSince37(options.member.version), store, lessor, cluster, alarms, quota, auth, backend: () => this.current });
     this.adopt(current);
   }
 

@@ -26,6 +26,7 @@ describe("cluster version", () => {
         isLeader: () => leads,
         clusterVersion: () => cluster,
         downgrade: () => downgrade,
+        ownVersion: "3.6.14",
         serverVersions: async () => servers,
         proposeClusterVersion: async (version) => void (cluster = version),
         storageVersion: () => storage,

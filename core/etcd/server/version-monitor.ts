@@ -5,8 +5,9 @@
  */
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import type { Log } from "./log.ts";
-import { MIN_CLUSTER_VERSION, SERVER_VERSION } from "./options.ts";
+import { MIN_CLUSTER_VERSION } from "./options.ts";
 import { type Version, clusterVersionOf, compareVersions, downgradeTargetOf, isClusterVersionChange, parseVersion, printVersion, sameMinor } from "./semver.ts";
+import { minorOf } from "../../ground/platform/etcd-versions.ts";
 
 export interface DowngradeState {
   readonly enabled: boolean;
@@ -15,6 +16,7 @@ export interface DowngradeState {
 }
 
 export interface VersionHost {
+  readonly ownVersion: string;
   isLeader(): boolean;
   clusterVersion(): string | undefined;
   downgrade(): DowngradeState;
@@ -77,10 +79,10 @@ export class VersionMonitor {
       if (next === undefined || this.stopped) return;
       const version = printVersion(clusterVersionOf(next));
       const current = this.host.clusterVersion();
-      if (current === undefined) this.log.info("setting up initial cluster version using v3 API", { "cluster-version": minor(version) });
-      else this.log.info("updating cluster version using v3 API", { from: minor(current), to: minor(version) });
+      if (current === undefined) this.log.info("setting up initial cluster version using v3 API", { "cluster-version": minorOf(version) });
+      else this.log.info("updating cluster version using v3 API", { from: minorOf(current), to: minorOf(version) });
       await this.host.proposeClusterVersion(version);
-      this.log.info("cluster version is updated", { "cluster-version": minor(version) });
+      this.log.info("cluster version is updated", { "cluster-version": minorOf(version) });
     } catch (error) {
       if (!this.stopped) this.log.warn("failed to update cluster version", { error: (error as Error).message });
     }
@@ -110,13 +112,13 @@ export class VersionMonitor {
 
   private async lowestServerVersion(): Promise<Version | undefined> {
     let lowest: Version | undefined;
-    const own = parseVersion(SERVER_VERSION)!;
+    const own = parseVersion(this.host.ownVersion)!;
     for (const [id, text] of await this.host.serverVersions()) {
       const version = parseVersion(text);
       if (version === undefined) return undefined;
       if (compareVersions(own, version) < 0) {
         this.log.warn("leader found higher-versioned member", {
-          "local-member-version": SERVER_VERSION,
+          "local-member-version": this.host.ownVersion,
           "remote-member-id": id,
           "remote-member-version": text,
         });
@@ -144,7 +146,7 @@ export class VersionMonitor {
       return;
     }
     const downgrade = this.host.downgrade();
-    if (downgrade.enabled) this.log.info("The server is ready to downgrade", { "target-version": downgrade.target, "server-version": SERVER_VERSION });
+    if (downgrade.enabled) this.log.info("The server is ready to downgrade", { "target-version": downgrade.target, "server-version": this.host.ownVersion });
   }
 
   private scheduleDowngrade(): void {
@@ -173,9 +175,4 @@ export class VersionMonitor {
       if (!this.stopped) this.log.warn("failed to cancel downgrade", { error: (error as Error).message });
     }
   }
-}
-
-/** "3.6.0" as etcd logs a cluster version: "3.6". */
-function minor(version: string): string {
-  return version.split(".").slice(0, 2).join(".");
 }

@@ -4,10 +4,11 @@ import { ContainerError, type ContainerDesk, type ContainerLogLine, type Contain
 import type { ProgramIo } from "../../programs/program.ts";
 import { type ProcessRow, type ServiceDesk, type ShellHost, UnitError } from "../shell/world.ts";
 import type { Container, ContainerRuntime, Sandbox } from "./container-runtime.ts";
-import { APISERVER_IMAGE, ETCD_IMAGE, imageNamed, PAUSE_IMAGE } from "./images.ts";
+import { APISERVER_IMAGE, environmentOf, etcdImage, imageNamed, PAUSE_IMAGE } from "./images.ts";
+import { VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
 
 /** What of its host a container shares: its network and its processes' table, as far as they are its own. */
-export interface ContainerHost {
+export interface ContainerHost extends Pick<ShellHost, "versionOf"> {
   readonly name: string;
   readonly address: string;
   readonly addressBook: HostAddressBook;
@@ -38,7 +39,7 @@ export class LabContainerDesk implements ContainerDesk {
   }
 
   images(): readonly ImageRow[] {
-    const names = new Set([ETCD_IMAGE, APISERVER_IMAGE, PAUSE_IMAGE, ...this.runtime.containers.map((one) => one.image.name)]);
+    const names = new Set([etcdImage(this.host.versionOf("etcd")), APISERVER_IMAGE, PAUSE_IMAGE, ...this.runtime.containers.map((one) => one.image.name)]);
     return [...names].sort().map((name) => {
       const { repository, tag, id, bytes } = imageNamed(name);
       return { repository, tag, id, bytes };
@@ -163,6 +164,7 @@ export class LabContainerDesk implements ContainerDesk {
 
   private makeInside(container: Container): ShellHost {
     const { host } = this;
+    const environment = environmentOf(container.image);
     const own = (pid: number): boolean => pid === container.process.pid;
     return {
       name: host.name,
@@ -180,7 +182,8 @@ export class LabContainerDesk implements ContainerDesk {
       addressBook: host.addressBook,
       services: noServices,
       journal: { add: () => undefined, read: () => Promise.resolve([]), follow: () => () => undefined },
-      runEtcd: (io) => (onlyAsks(io) ? host.runEtcd(io) : noSecond("etcd", io)),
+      versionOf: (program) => environment[VERSION_VARIABLE] ?? host.versionOf(program),
+      runEtcd: (io) => (onlyAsks(io) ? host.runEtcd({ ...io, env: { ...environment, ...io.env } }) : noSecond("etcd", io)),
       runApiserver: (io) => (onlyAsks(io) ? host.runApiserver(io) : noSecond("kube-apiserver", io)),
       processes: () => host.processes().filter((row) => own(row.pid)),
       signal: (pid, signal) => own(pid) && host.signal(pid, signal),

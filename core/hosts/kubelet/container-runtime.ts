@@ -11,7 +11,7 @@ import { ContainerError } from "../shell/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 import { ContainerLog } from "./container-log.ts";
-import type { Image } from "./images.ts";
+import { environmentOf, type Image } from "./images.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { PretendedProcess } from "./pretended-process.ts";
 import type { ContainerSpec, StaticPod } from "./static-pod.ts";
@@ -172,7 +172,7 @@ export class ContainerRuntime {
     const startedAt = clock.now();
     const running = pretended
       ? new PretendedProcess()
-      : this.options.startProgram(spec.command, spec.env, spec.workingDir, own, (data, stream) =>
+      : this.options.startProgram(spec.command, { ...environmentOf(image), ...spec.env }, spec.workingDir, own, (data, stream) =>
           log.take(Buffer.from(own.shownText(data.toString("utf8"))), stream),
         );
     if (running === undefined) throw failed(new StartError("RunContainerError", `failed to create containerd task: ${program} cannot be started here`));

@@ -3,8 +3,9 @@
  * for a container in which nothing runs, which its log says.
  */
 import { createHash } from "node:crypto";
+import { VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
 
-export const ETCD_IMAGE = "registry.k8s.io/etcd:3.6.14-0";
+export const etcdImage = (version: string): string => `registry.k8s.io/etcd:${version}-0`;
 export const APISERVER_IMAGE = "registry.k8s.io/kube-apiserver:v1.32.4";
 export const PAUSE_IMAGE = "registry.k8s.io/pause:3.10";
 
@@ -17,7 +18,7 @@ interface KnownImage {
 
 /** Of Kubernetes' own registry, in which there is nothing else. */
 const KUBERNETES: Readonly<Record<string, KnownImage>> = {
-  etcd: { tags: /^3\.6\.\d+-\d+$/, programs: ["etcd", "etcdctl", "etcdutl"], bytes: 24_120_320 },
+  etcd: { tags: /^3\.[67]\.\d+-\d+$/, programs: ["etcd", "etcdctl", "etcdutl"], bytes: 24_120_320 },
   "kube-apiserver": { tags: /^v1\.32\.\d+$/, programs: ["kube-apiserver"], bytes: 28_679_230 },
   "kube-controller-manager": { tags: /^v1\.\d+\.\d+$/, programs: [], bytes: 26_267_962 },
   "kube-scheduler": { tags: /^v1\.\d+\.\d+$/, programs: [], bytes: 20_657_902 },
@@ -70,4 +71,9 @@ export function imageNamed(given: string): Image {
     );
   }
   return { name, repository, tag, id, bytes: known.bytes, programs: known.programs };
+}
+
+/** What the programs of an image find in their environment: those of etcd's are of the version that its tag names. */
+export function environmentOf({ programs, tag }: Image): Readonly<Record<string, string>> {
+  return programs.includes("etcd") ? { [VERSION_VARIABLE]: tag.split("-")[0]! } : {};
 }

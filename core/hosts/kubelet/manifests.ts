@@ -2,7 +2,8 @@
 import { type HostAddress, metricsPort } from "../addresses.ts";
 import { apiserverFlags } from "../apiserver/apiserver-flags.ts";
 import { KUBEADM_ETCD_PKI as PKI } from "../member/lab-pki.ts";
-import { APISERVER_IMAGE, ETCD_IMAGE } from "./images.ts";
+import { APISERVER_IMAGE, etcdImage } from "./images.ts";
+import { ETCD_RELEASES, type EtcdMinor } from "../../ground/platform/etcd-versions.ts";
 
 export const MANIFESTS = "/etc/kubernetes/manifests";
 export const ETCD_MANIFEST = `${MANIFESTS}/etcd.yaml`;
@@ -13,6 +14,7 @@ export interface EtcdPlan {
   /** what --initial-cluster names */
   readonly cluster: readonly HostAddress[];
   readonly state: "new" | "existing";
+  readonly etcd: EtcdMinor;
 }
 
 const url = (host: HostAddress, port: number): string => `https://${host.address}:${port}`;
@@ -92,7 +94,7 @@ spec:
     - etcd
 ${etcdFlags(plan)
   .map((flag) => `    - ${flag}\n`)
-  .join("")}    image: ${ETCD_IMAGE}
+  .join("")}    image: ${etcdImage(ETCD_RELEASES[plan.etcd])}
     imagePullPolicy: IfNotPresent
 ${at(live)}    name: etcd
     ports:

@@ -11,7 +11,7 @@ import { readManifest } from "./static-pod.ts";
 
 const own = { host: "m1", address: "127.0.1.1", clientPort: 2379, peerPort: 2380, apiserverPort: 6443 };
 const FILE = "/etc/kubernetes/manifests/etcd.yaml";
-const etcd = etcdManifest({ own, cluster: [own], state: "new" });
+const etcd = etcdManifest({ own, cluster: [own], state: "new", etcd: "3.6" });
 const read = (text: string) => readManifest(text, FILE, "m1");
 
 describe("a manifest", () => {

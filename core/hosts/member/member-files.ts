@@ -2,6 +2,7 @@
 import { type HostAddress } from "../addresses.ts";
 import { type FlagStyle, LAB_USERS, LEARNERS_MAX } from "../../lab/contract/labs.ts";
 import { PKI } from "./lab-pki.ts";
+import type { EtcdMinor } from "../../ground/platform/etcd-versions.ts";
 
 export const CONFIG_FILE = "/etc/etcd/etcd.conf.yml";
 export const PROFILE_FILE = "/etc/profile.d/etcdctl.sh";
@@ -14,6 +15,8 @@ export interface MemberPlan {
   readonly state: "new" | "existing";
   readonly tls: boolean;
   readonly flags: FlagStyle;
+  /** what its host has installed */
+  readonly etcd: EtcdMinor;
   /** learners of the whole lab */
   readonly learners: number;
 }

@@ -57,6 +57,8 @@ export interface ShellHost {
   readonly addressBook: HostAddressBook;
   readonly services: ServiceDesk;
   readonly journal: JournalDesk;
+  /** The release of etcd that `etcd`, `etcdctl` or `etcdutl` is here, by name or path: what its file says, else what the lab has. */
+  versionOf(program: string): string;
   /** `etcd` typed as a command: its own process, until it ends or `io.signal` aborts */
   runEtcd(io: ProgramIo): Promise<number>;
   /** the same for `kube-apiserver` */

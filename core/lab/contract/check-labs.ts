@@ -1,5 +1,5 @@
 /** Checks of what a window asks of the library of labs. */
-import { type LabShape, type LabsCommands, nameProblem, settledShape, shapeProblem } from "./labs.ts";
+import { type LabShape, type LabsCommands, nameProblem, PLAIN_SHAPE, settledShape, shapeProblem } from "./labs.ts";
 import { anyText, bad, type Check, integer, oneOf, record, text, truth } from "./shapes.ts";
 
 const PATH_CHARS_MAX = 4096;
@@ -23,6 +23,7 @@ const fields = record<LabShape>({
   spare: count,
   tls: truth,
   auth: truth,
+  etcd: (value, field) => (value === undefined ? PLAIN_SHAPE.etcd : oneOf("3.7", "3.6")(value, field)),
   flags: oneOf("3.6", "3.4"),
   flavour: oneOf("systemd", "kubeadm"),
   kubernetes: truth,

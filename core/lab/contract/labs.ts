@@ -3,6 +3,9 @@
  * command line, the host and the window judge a shape alike.
  */
 
+/** The etcd that a lab's hosts have installed. Labs from before there was a choice have 3.6. */
+export type LabEtcd = "3.7" | "3.6";
+
 /** Which way of telling etcd its flags a lab's hosts use. */
 export type FlagStyle = "3.6" | "3.4";
 
@@ -21,6 +24,7 @@ export interface LabShape {
   readonly tls: boolean;
   /** auth is on: user root, and a user with a sample role */
   readonly auth: boolean;
+  readonly etcd: LabEtcd;
   /** 3.6: a configuration file; 3.4: flags on the unit's command line, under the names that 3.4 had */
   readonly flags: FlagStyle;
   readonly flavour: Flavour;
@@ -42,6 +46,7 @@ export function shapeProblem(shape: LabShape): string {
   if (counts.some((one) => !Number.isInteger(one) || one < 0)) return "hosts are counted in whole numbers";
   const hosts = shape.voters + shape.learners + shape.spare;
   if (hosts < 1 || hosts > HOSTS_MAX) return `a lab has 1 to ${HOSTS_MAX} hosts`;
+  if (!["3.7", "3.6"].includes(shape.etcd)) return "a lab has etcd 3.7 or 3.6";
   if (shape.learners > LEARNERS_MAX) return `a lab has at most ${LEARNERS_MAX} learners`;
   if (shape.learners > 0 && shape.voters === 0) return "a learner needs members that vote";
   if (shape.learners > 1 && shape.flags === "3.4") return "with the flags of 3.4 a cluster has at most one learner (--max-learners came later)";
@@ -56,20 +61,34 @@ export interface LabTemplate {
   readonly shape: LabShape;
 }
 
-const plain: LabShape = { voters: 3, learners: 0, spare: 0, tls: false, auth: false, flags: "3.6", flavour: "systemd", kubernetes: false };
+/** kubeadm does not install 3.7 yet. */
+export const usualEtcd = (flavour: Flavour): LabEtcd => (flavour === "kubeadm" ? "3.6" : "3.7");
+
+/** Three members in plaintext: what other shapes differ from. */
+export const PLAIN_SHAPE: LabShape = {
+  voters: 3,
+  learners: 0,
+  spare: 0,
+  tls: false,
+  auth: false,
+  etcd: "3.7",
+  flags: "3.6",
+  flavour: "systemd",
+  kubernetes: false,
+};
 
 /** The first is what one gets who says nothing. */
 export const LAB_TEMPLATES: readonly LabTemplate[] = [
-  { id: "three", shape: plain },
-  { id: "single", shape: { ...plain, voters: 1 } },
-  { id: "five", shape: { ...plain, voters: 5 } },
-  { id: "learner", shape: { ...plain, learners: 1 } },
-  { id: "tls", shape: { ...plain, tls: true } },
-  { id: "auth", shape: { ...plain, auth: true } },
-  { id: "flags-3.4", shape: { ...plain, flags: "3.4" } },
-  { id: "from-nothing", shape: { ...plain, voters: 0, spare: 3 } },
-  { id: "kubernetes", shape: { ...plain, tls: true, kubernetes: true } },
-  { id: "kubeadm", shape: settledShape({ ...plain, flavour: "kubeadm" }) },
+  { id: "three", shape: PLAIN_SHAPE },
+  { id: "single", shape: { ...PLAIN_SHAPE, voters: 1 } },
+  { id: "five", shape: { ...PLAIN_SHAPE, voters: 5 } },
+  { id: "learner", shape: { ...PLAIN_SHAPE, learners: 1 } },
+  { id: "tls", shape: { ...PLAIN_SHAPE, tls: true } },
+  { id: "auth", shape: { ...PLAIN_SHAPE, auth: true } },
+  { id: "flags-3.4", shape: { ...PLAIN_SHAPE, flags: "3.4" } },
+  { id: "from-nothing", shape: { ...PLAIN_SHAPE, voters: 0, spare: 3 } },
+  { id: "kubernetes", shape: { ...PLAIN_SHAPE, tls: true, kubernetes: true } },
+  { id: "kubeadm", shape: settledShape({ ...PLAIN_SHAPE, flavour: "kubeadm", etcd: usualEtcd("kubeadm") }) },
 ];
 
 /** Users of a lab with auth. Known to all: these are labs on loopback, and what is practised is the use of them. */

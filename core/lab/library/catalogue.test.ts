@@ -106,10 +106,19 @@ describe("the library", () => {
     expect(await list()).toMatchObject([{ id: "broken", shape: null, problem: expect.stringContaining("cannot be read") }]);
   });
   it.each([
+    ["3.7", 2],
+    ["3.6", 1],
+  ] as const)("writes a lab of etcd %s in version %i: earlier releases open only what they can run", (etcd, version) => {
+    const id = catalogue.create("a", { ...shape, etcd });
+    catalogue.rename(id, "b");
+    expect(JSON.parse(readFileSync(join(catalogue.folderOf(id), "lab.json"), "utf8"))).toMatchObject({ version, shape: { etcd } });
+  });
+  it.each([
     [{ addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] }, "a host that can be none"],
     [{ addresses: [{ host: "m1", address: "0.0.0.0", clientPort: 1, peerPort: 2 }] }, "not on loopback"],
     [{ shape: { ...shape, voters: 99 } }, "no lab can have"],
-    [{ version: 2 }, "was written by a later release of Quorum Lab: it has version 2"],
+    [{ version: 3 }, "was written by a later release of Quorum Lab: it has version 3"],
+    [{ shape: { ...shape, etcd: "3.5" } }, "a shape that this program does not know"],
     [{ version: "1" }, "of no version"],
   ])("refuses a lab.json that %j", (change, words) => {
     const id = catalogue.create("a", shape);

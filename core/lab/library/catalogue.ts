@@ -9,7 +9,7 @@ import { basename, join } from "node:path";
 import { blockOf } from "../../hosts/addresses.ts";
 import { CommandError } from "../contract/host.ts";
 import { type LabShape, type LabSummary, nameProblem, settledShape, shapeProblem } from "../contract/labs.ts";
-import { hasLab, isOpen, type LabFile, LabFolderError, lockLab, plainShape, readLabFile, wasLocked, writeLabFile } from "./lab-file.ts";
+import { hasLab, isOpen, type LabFile, LabFolderError, lockLab, readLabFile, shapeOf, wasLocked, writeLabFile } from "./lab-file.ts";
 import { ARCHIVE_ENDING, ArchiveError, openArchive, saveArchive, sweepParts } from "./archive.ts";
 import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";
 
@@ -230,7 +230,7 @@ export class LabCatalogue {
   }
 
   private describe(folder: string, name: string, shape: LabShape): void {
-    writeLabFile(folder, { version: 1, name, createdAt: this.options.now(), original: [], addresses: [], shape, founded: false });
+    writeLabFile(folder, { name, createdAt: this.options.now(), original: [], addresses: [], shape, founded: false });
   }
 
   private ids(): string[] {
@@ -247,7 +247,7 @@ export class LabCatalogue {
       return {
         ...common,
         name: file.name,
-        shape: file.shape ?? plainShape(file.addresses.length),
+        shape: shapeOf(file),
         problem: "",
         createdAt: file.createdAt,
         usedAt: file.usedAt ?? 0,

@@ -230,7 +230,7 @@ describe("what hosts are furnished with", () => {
   const text = (lab: Lab, host: string, path: string): string => readFileSync(lab.machine(host).files.real(path), "utf8");
 
   it("learners join an existing cluster, empty hosts have no etcd, and only voters are enabled", async () => {
-    const lab = await furnished({ voters: 2, learners: 2, spare: 1, tls: false, auth: true, flags: "3.6", flavour: "systemd", kubernetes: false });
+    const lab = await furnished({ voters: 2, learners: 2, spare: 1, tls: false, auth: true, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: false });
     expect(text(lab, "m4", "/etc/etcd/etcd.conf.yml")).toMatch(/initial-cluster: m1=\S+,m2=\S+,m3=\S+,m4=\S+\n[^]*initial-cluster-state: existing/);
     expect(text(lab, "m1", "/etc/etcd/etcd.conf.yml")).toMatch(/initial-cluster: m1=[^,]+,m2=[^,]+\n[^]*initial-cluster-state: new\nmax-learners: 2/);
     expect(text(lab, "m1", "/etc/profile.d/etcdctl.sh")).toContain("ETCDCTL_USER=root:");
@@ -250,7 +250,7 @@ describe("what hosts are furnished with", () => {
     await lab.close("discard");
   });
   it("with TLS every URL says https, with the flags of 3.4 the unit says all, and a shell exports what etcdctl needs", async () => {
-    const lab = await furnished({ voters: 2, learners: 0, spare: 0, tls: true, auth: false, flags: "3.4", flavour: "systemd", kubernetes: false });
+    const lab = await furnished({ voters: 2, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.4", flavour: "systemd", kubernetes: false });
     const host = lab.machine("m1");
     expect(host.access).toEqual({ url: `https://${host.address}:2379`, tls: { ca: PKI.ca, cert: PKI.clientCert, key: PKI.clientKey } });
     expect(host.view().peerUrl).toBe(`https://${host.address}:2380`);
@@ -264,7 +264,7 @@ describe("what hosts are furnished with", () => {
     await lab.close("discard");
   });
   it("certificates become good for an address that a host has got since, but not what a user put there", async () => {
-    const lab = await furnished({ voters: 2, learners: 0, spare: 0, tls: true, auth: false, flags: "3.6", flavour: "systemd", kubernetes: false });
+    const lab = await furnished({ voters: 2, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: false });
     const pki = LabPki.open(lab.folder, () => Date.now());
     const { files } = lab.machine("m1");
     const before = new X509Certificate(text(lab, "m1", PKI.serverCert));

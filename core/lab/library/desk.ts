@@ -8,11 +8,12 @@ import type { Lab } from "../lab.ts";
 import type { DrillCommands } from "../contract/drills.ts";
 import { DOCUMENT_ENDING } from "./archive.ts";
 import { copyToHome } from "./handed-file.ts";
-import { LabFolderError, plainShape } from "./lab-file.ts";
+import { LabFolderError } from "./lab-file.ts";
 import type { LabCatalogue } from "./catalogue.ts";
 import { type DrillsHost, isDrillLab, type MakeDrillsHost } from "./drills-host.ts";
 import { type DeskCommand, LabWindow } from "./lab-window.ts";
 import { TourLab } from "./tour-lab.ts";
+import { PLAIN_SHAPE } from "../contract/labs.ts";
 
 export interface DeskOptions {
   readonly catalogue: LabCatalogue;
@@ -83,7 +84,7 @@ export class LabDesk implements LabHosts {
 
   /** Copies a snapshot into the lab that is kept for them, where a restore costs nobody's work. @returns that lab's id @throws CommandError */
   async takeSnapshot(path: string): Promise<string> {
-    const id = this.options.catalogue.findOrCreate(SNAPSHOTS_LAB, plainShape(1));
+    const id = this.options.catalogue.findOrCreate(SNAPSHOTS_LAB, { ...PLAIN_SHAPE, voters: 1 });
     await this.inTurn(id, async () => copyToHome(path, (await this.start(id)).machine("m1").files));
     return id;
   }

@@ -6,10 +6,10 @@ import { isHeld, isLocked, lockFileNow, locksHold } from "../../ground/platform/
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import { APISERVER_PORT, type HostAddress } from "../../hosts/addresses.ts";
 import { laterFormat } from "../contract/later-format.ts";
-import { type LabShape, nameProblem, settledShape, shapeProblem } from "../contract/labs.ts";
+import { type LabShape, nameProblem, PLAIN_SHAPE, settledShape, shapeProblem } from "../contract/labs.ts";
+import { isEtcdMinor } from "../../ground/platform/etcd-versions.ts";
 
 export interface LabFile {
-  readonly version: 1;
   readonly name: string;
   readonly createdAt: number;
   /** all that it has had, those that the members first wrote down to begin with; none: it was made and has not been opened yet */
@@ -41,8 +41,11 @@ export class LabFolderError extends Error {
 }
 
 const FILE = "lab.json";
-/** Of all that lies in a lab's folder: whoever changes the form of any of it gives it the next number. */
-const VERSION = 1;
+/**
+ * Of all that lies in a lab's folder: whoever changes the form of any of it gives it the next number. 2 is a lab of etcd 3.7, whose
+ * data the programs of earlier releases cannot run; one of 3.6 stays 1, and stays theirs to open.
+ */
+const VERSION = 2;
 const LOCK = "lab.lock";
 /** At the lock of a holder who cannot be seen from here. */
 const LOOKS = 3;
@@ -65,10 +68,11 @@ export function readLabFile(folder: string): LabFile | undefined {
   }
   const problem = fileProblem(value);
   if (problem !== "") throw new LabFolderError("lab-unreadable", `${path} ${problem}`);
-  return upToDate(value as LabFile);
+  const { version: _version, ...file } = value as LabFile & { readonly version: number };
+  return upToDate(file);
 }
 
-/** Labs from before there was Kubernetes in them say nothing of it. */
+/** Labs from before there was Kubernetes in them say nothing of it, nor do those of before 3.7 of their etcd. */
 function upToDate(file: LabFile): LabFile {
   const host = (one: HostAddress): HostAddress => ({ ...one, apiserverPort: (one as Partial<HostAddress>).apiserverPort ?? APISERVER_PORT });
   const { shape } = file;
@@ -76,16 +80,17 @@ function upToDate(file: LabFile): LabFile {
     ...file,
     original: file.original.map(host),
     addresses: file.addresses.map(host),
-    ...(shape !== undefined && { shape: settledShape({ ...plainShape(0), ...shape }) }),
+    ...(shape !== undefined && { shape: settledShape({ ...earlyShape(0), ...shape }) }),
   };
 }
 
 /** The names of hosts become folders and the addresses are listened on: a file from somewhere else must not lead out. */
 function fileProblem(value: unknown): string {
-  const file = value as Partial<LabFile> | null;
+  const file = value as (Partial<LabFile> & { readonly version?: unknown }) | null;
   const later = laterFormat(file?.version, VERSION);
   if (later !== "") return later;
-  if (file?.version !== VERSION || !Array.isArray(file.addresses) || !Array.isArray(file.original)) return "is of no version that this program knows";
+  if ((file?.version !== 1 && file?.version !== VERSION) || !Array.isArray(file.addresses) || !Array.isArray(file.original))
+    return "is of no version that this program knows";
   if (typeof file.name !== "string" || typeof file.createdAt !== "number" || nameProblem(file.name) !== "") return "has no name that a lab can have";
   if (file.moving !== undefined && !Array.isArray(file.moving)) return "moves to addresses that are none";
   for (const one of [...file.addresses, ...file.original, ...(file.moving ?? [])] as Partial<HostAddress>[]) {
@@ -100,8 +105,8 @@ function fileProblem(value: unknown): string {
   }
   const { shape } = file;
   if (shape === undefined) return file.addresses.length > 0 ? "" : "has no hosts";
-  const { voters, learners, spare, tls, auth, flags, flavour = "systemd", kubernetes = false } = shape as Partial<LabShape>;
-  const known = (flags === "3.6" || flags === "3.4") && (flavour === "systemd" || flavour === "kubeadm");
+  const { voters, learners, spare, tls, auth, etcd = "3.6", flags, flavour = "systemd", kubernetes = false } = shape as Partial<LabShape>;
+  const known = isEtcdMinor(etcd) && (flags === "3.6" || flags === "3.4") && (flavour === "systemd" || flavour === "kubeadm");
   if (!known || [tls, auth, kubernetes].some((one) => typeof one !== "boolean")) return "has a shape that this program does not know";
   const given = {
     voters: Number(voters),
@@ -109,6 +114,7 @@ function fileProblem(value: unknown): string {
     spare: Number(spare),
     tls: tls === true,
     auth: auth === true,
+    etcd,
     flags,
     flavour,
     kubernetes,
@@ -124,12 +130,17 @@ function isPort(value: unknown): boolean {
 }
 
 /** Hosts m1, m2, ... of a lab from before there were shapes. */
-export function plainShape(hosts: number): LabShape {
-  return { voters: hosts, learners: 0, spare: 0, tls: false, auth: false, flags: "3.6", flavour: "systemd", kubernetes: false };
+function earlyShape(hosts: number): LabShape {
+  return { ...PLAIN_SHAPE, voters: hosts, etcd: "3.6" };
+}
+
+export function shapeOf(file: LabFile): LabShape {
+  return file.shape ?? earlyShape(file.addresses.length);
 }
 
 export function writeLabFile(folder: string, file: LabFile): void {
-  replaceFile(join(folder, FILE), `${JSON.stringify(file, null, 2)}\n`);
+  const version = shapeOf(file).etcd === "3.6" ? 1 : VERSION;
+  replaceFile(join(folder, FILE), `${JSON.stringify({ version, ...file }, null, 2)}\n`);
 }
 
 /** Whether somebody has had the lab open and has not closed it, alive or dead. */

@@ -25,7 +25,7 @@ async function ran(argv: readonly string[]): Promise<string | undefined> {
     commands: [leaf("get <key>", [{ name: "consistency", kind: "string", default: "l", usage: "" }]), leaf("snapshot"), leaf("version")],
   };
   const io = { argv, env: {}, cwd: "/", stdin: new PassThrough(), stdout: new PassThrough(), stderr: new PassThrough() } as unknown as ProgramIo;
-  await runCommand(root, io, { help: () => "help\n", usage: "stdout" });
+  await runCommand(root, io, { help: () => "help\n", usage: () => "help\n", usageToStdout: true });
   return seen;
 }
 

@@ -1,8 +1,8 @@
 /**
  * A tree of commands as cobra has it: sub-commands with prefix matching and aliases, flags inherited from parents,
- * suggestions for a misspelt command, and errors on stderr with usage on stdout.
+ * suggestions for a misspelt command, and errors that come with the usage.
  */
-import type { ProgramIo } from "../program.ts";
+import type { ProgramIo, ProgramOutput } from "../program.ts";
 import { type FlagDefinition, FlagError, FlagSet } from "./flags.ts";
 
 export interface Command {
@@ -111,11 +111,12 @@ export function firstWord(argv: readonly string[], flags: readonly FlagDefinitio
 
 export interface RunOptions {
   readonly help: HelpPrinter;
-  /**
-   * where cobra's users print usage after an error: etcdctl on stdout, and an empty line on stderr; etcdutl on stderr, and the
-   * error once more
-   */
-  readonly usage: "stdout" | "stderr";
+  /** what follows an error in the command line */
+  readonly usage: HelpPrinter;
+  /** as etcdctl did before 3.7; cobra writes it to stderr */
+  readonly usageToStdout?: boolean;
+  /** the program tells an error once more that cobra has told, as etcdutl does */
+  readonly repeatsErrors?: boolean;
 }
 
 /** "etcdctl get <key> [flags]" as cobra's UseLine. */
@@ -124,6 +125,8 @@ export function useLine(path: readonly Command[]): string {
   const line = [...path.slice(0, -1).map(commandName), command.use].join(" ");
   return command.plainUse === true ? line : `${line} [flags]`;
 }
+
+const usageOutput = (io: ProgramIo, { usageToStdout }: RunOptions): ProgramOutput => (usageToStdout === true ? io.stdout : io.stderr);
 
 function helpCommand(root: Command, options: RunOptions): Command {
   return {
@@ -134,7 +137,8 @@ function helpCommand(root: Command, options: RunOptions): Command {
       const { path, rest } = findCommand(root, flags.args);
       const unknown = flags.args.length > 0 && (path.length === 1 || rest.length > 0);
       if (unknown) io.stderr.write(`Unknown help topic [${flags.args.map((word) => `\`${word}\``).join(" ")}]\n`);
-      (unknown && options.usage === "stderr" ? io.stderr : io.stdout).write(options.help(unknown ? [root] : path));
+      if (unknown) usageOutput(io, options).write(options.usage([root]));
+      else io.stdout.write(options.help(path));
       return Promise.resolve(Exit.Success);
     },
   };
@@ -146,12 +150,11 @@ export async function runCommand(tree: Command, io: ProgramIo, options: RunOptio
   const { path, rest } = findCommand(root, io.argv);
   const command = path[path.length - 1]!;
   const flags = new FlagSet([...path.flatMap((one) => one.inherited ?? []), ...(command.flags ?? [])]);
-  const fail = (message: string, usage: string): number => {
+  const again = (message: string): string => (options.repeatsErrors === true ? `Error: ${message}\n` : "");
+  const fail = (message: string): number => {
     io.stderr.write(`Error: ${message}\n`);
-    if (options.usage === "stdout") {
-      io.stdout.write(usage);
-      io.stderr.write("\n");
-    } else io.stderr.write(`${usage}\nError: ${message}\n`);
+    usageOutput(io, options).write(options.usage(path));
+    io.stderr.write(`\n${again(message)}`);
     return Exit.Error;
   };
   try {
@@ -162,14 +165,14 @@ export async function runCommand(tree: Command, io: ProgramIo, options: RunOptio
     }
   } catch (error) {
     if (!(error instanceof FlagError)) throw error;
-    return fail(error.message, options.help(path));
+    return fail(error.message);
   }
   if (command === root && flags.args.length > 0) {
     const word = flags.args[0]!;
     const near = suggestionsFor(root, word);
     const hint = near.length > 0 ? `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join("")}` : "";
     const message = `unknown command ${JSON.stringify(word)} for "${commandName(root)}"${hint}`;
-    io.stderr.write(`Error: ${message}\nRun '${commandName(root)} --help' for usage.\n${options.usage === "stderr" ? `Error: ${message}\n` : ""}`);
+    io.stderr.write(`Error: ${message}\nRun '${commandName(root)} --help' for usage.\n${again(message)}`);
     return Exit.Error;
   }
   if (command.run === undefined) {
@@ -177,9 +180,9 @@ export async function runCommand(tree: Command, io: ProgramIo, options: RunOptio
     return Exit.Success;
   }
   const refusal = command.refuses?.(flags.args);
-  if (refusal !== undefined) return fail(refusal, options.help(path));
+  if (refusal !== undefined) return fail(refusal);
   const missing = (command.required ?? []).filter((name) => !flags.changed(name));
-  if (missing.length > 0) return fail(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`, options.help(path));
+  if (missing.length > 0) return fail(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`);
   try {
     return await command.run(flags, io);
   } catch (error) {

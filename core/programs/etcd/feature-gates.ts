@@ -2,6 +2,7 @@
 import { BETA_GATES } from "../../etcd/server/options.ts";
 import { featureGates, gateFlags } from "./flag-table.ts";
 import { ValueError, parseBool } from "./values.ts";
+import { isSince37 } from "../../ground/platform/etcd-versions.ts";
 
 /** @throws ValueError in etcd's words */
 export function parseGates(text: string): ReadonlyMap<string, boolean> {
@@ -31,8 +32,8 @@ interface Values {
 }
 
 /** All gates as they are to be. @throws ValueError in etcd's words */
-export function gatesOf(values: Values): Record<string, boolean> {
-  const gates: Record<string, boolean> = { ...featureGates };
+export function gatesOf(values: Values, version: string): Record<string, boolean> {
+  const gates: Record<string, boolean> = { ...featureGates, ...(!isSince37(version) && { FastLeaseKeepAlive: false }) };
   const given = parseGates(values.text("feature-gates"));
   for (const [group, members] of [
     ["AllAlpha", Object.keys(gates).filter((name) => !BETA_GATES.includes(name))],

@@ -2,6 +2,7 @@
 import { type FlagSpec, flagTable } from "./flag-table.ts";
 import { parseGates } from "./feature-gates.ts";
 import { ValueError, parseBool, parseDuration, parseInteger, parseUrls } from "./values.ts";
+import { ETCD_MINORS, isEtcdMinor } from "../../ground/platform/etcd-versions.ts";
 
 /** The command line is wrong; Go prints `message`, then the usage, and exits with 2. */
 export class FlagError extends Error {
@@ -55,6 +56,9 @@ export function checkValue(spec: FlagSpec, value: string): void {
       return;
     case "fallback":
       oneOf(value, ["exit", "proxy"]);
+      return;
+    case "minor":
+      if (value !== "" && !isEtcdMinor(value)) throw new ValueError(`this program can be ${ETCD_MINORS.join(" or ")}`);
       return;
     case "v2-stage":
       for (const stage of value.split(",")) {

@@ -1,5 +1,5 @@
 /**
- * Every flag of etcd 3.6 (server/embed/config.go, server/etcdmain/config.go), those renamed from `experimental-*`, and
+ * Every flag of etcd 3.7 and 3.6 (server/embed/config.go, server/etcdmain/config.go), those renamed from `experimental-*`, and
  * the few of 3.4 that old scripts still pass. The table is the one source for parsing, environment, config file and help.
  */
 
@@ -14,6 +14,7 @@ export type FlagKind =
   | "origins"
   | "gates"
   | "v2-stage"
+  | "minor"
   | "strings"
   | "cluster-state"
   | "fallback"
@@ -181,6 +182,7 @@ const checking: readonly Row[] = [
 ];
 
 const general: readonly Row[] = [
+  ["compatible-with", "minor", "", "The etcd that this program is: 3.7, or 3.6, which leaves data that a 3.6 opens. etcd itself has no such flag."],
   ["config-file", "string", "", "YAML file with these settings; then flags and environment do not count."],
   ["version", "bool", "false", "Print the version and exit."],
 ];
@@ -251,8 +253,8 @@ export const featureGates: Readonly<Record<string, boolean>> = {
   LeaseCheckpointPersist: false,
   SetMemberLocalAddr: false,
   TxnModeWriteWithSharedBuffer: true,
-  // of 3.7, where the first is on: a 3.6 does neither unless it is asked to
-  FastLeaseKeepAlive: false,
+  // of 3.7: a 3.6 does neither unless it is asked to
+  FastLeaseKeepAlive: true,
   PriorityRequest: false,
 };
 

@@ -3,7 +3,7 @@
  * start, signals. What starts a member stands in `serve.ts` and is loaded only when one is started.
  */
 import { resolve } from "node:path";
-import { actAs, SERVER_VERSION } from "../../etcd/server/options.ts";
+import { versionIn } from "../../ground/platform/etcd-versions.ts";
 import { FlagError, HelpRequested, type ParsedFlags, parseFlags } from "./flag-set.ts";
 import { flagTable } from "./flag-table.ts";
 import { addressBookOf } from "../host-address-book.ts";
@@ -12,7 +12,7 @@ import { type ZapLog, createLog } from "./log.ts";
 import { LogOutputError } from "./log-outputs.ts";
 import { LevelPanic, logSettings } from "./log-settings.ts";
 import { removedFlags } from "./removed-flags.ts";
-import { FlagValues, type Settings, SettingsError, UNSET_ADVERTISE, settingsOf } from "./settings.ts";
+import { FlagValues, type Settings, SettingsError, UNSET_ADVERTISE, settingsOf, versionOf } from "./settings.ts";
 import { SelfSignedError } from "./self-signed-files.ts";
 import { ConfigFileExit, ConflictError, type Note, type Source, addEnvironment, readConfigFile } from "./sources.ts";
 import { helpText, USAGE } from "./usage.ts";
@@ -23,22 +23,17 @@ import { reasonOf } from "../../ground/platform/node/disk.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-/** Set by the programs of a lab that stand for an older etcd. */
-const VERSION_NAME = "QUORUM_LAB_ETCD_VERSION";
-
 const fallbackLog = (): ZapLog => createLog({ level: "info", format: "json", outputs: ["default"] });
 
-function printVersion(): void {
+function printVersion(version: string): void {
   const { platform, arch } = process;
   const machine = arch === "x64" ? "amd64" : arch;
-  process.stdout.write(`etcd Version: ${SERVER_VERSION}\nGit SHA: quorum-lab\nGo Version: node${process.version}\nGo OS/Arch: ${platform}/${machine}\n`);
+  process.stdout.write(`etcd Version: ${version}\nGit SHA: quorum-lab\nGo Version: node${process.version}\nGo OS/Arch: ${platform}/${machine}\n`);
 }
 
 /** Runs the program; the process ends with its exit code, or by the signal that stopped it. */
 export async function run(argv: readonly string[], env: Environment): Promise<void> {
   Owners.inherit(env);
-  const version = env[VERSION_NAME];
-  if (version !== undefined && /^3\.[56]\.\d+$/.test(version)) actAs(version);
   if (argv[0] === "gateway" || argv[0] === "grpc-proxy") {
     // a signal ends a proxy as it is, as in etcd
     const { runProxy } = await import("./proxy/run-proxy.ts");
@@ -57,7 +52,7 @@ export async function run(argv: readonly string[], env: Environment): Promise<vo
     process.exit(2);
   }
   if (flags.rest.length === 0 && flags.values.get("version") !== undefined && flags.values.get("version") !== "false") {
-    printVersion();
+    printVersion(versionOf(flags.values.get("compatible-with") ?? env.ETCD_COMPATIBLE_WITH ?? "", versionIn(env)));
     process.exit(0);
   }
   const { log, settings } = await configure(argv, env, flags);
@@ -91,7 +86,7 @@ async function configure(argv: readonly string[], env: Environment, flags: Parse
     if (file === "") tellShortTimeouts(values);
     log = createLog(logSettings(values));
     if (file !== "") tell(log, source.notes);
-    const settings = settingsOf(values);
+    const settings = settingsOf(values, versionIn(env));
     tellChecked(log, settings);
     if (file !== "") {
       log.info("loaded server configuration, other configuration command line flags and environment variables will be ignored if provided", { path: file });

@@ -10,7 +10,7 @@ import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { LabChannel } from "../../ground/probe/channel.ts";
 import { printInitialCluster } from "../../etcd/membership/initial-cluster.ts";
 import { MemberFailure } from "../../etcd/server/standing.ts";
-import { SERVER_VERSION, electionTicks, requestTimeoutMs } from "../../etcd/server/options.ts";
+import { electionTicks, requestTimeoutMs } from "../../etcd/server/options.ts";
 import { PeerPort } from "../../etcd/server/peer-port.ts";
 import { type RunningMember, startMember } from "../../etcd/server/start-member.ts";
 import { TlsDialer } from "../../ground/tls/tls-dial.ts";
@@ -148,12 +148,15 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
 }
 
 /** Spans of clients' calls and who sends them away; undefined: nobody asked for it. */
-function tracesOf({ service }: Settings, { log, addressBook }: ServeEnvironment): { readonly tracing: Tracing; readonly exporter: TraceExporter } | undefined {
+function tracesOf(
+  { member, service }: Settings,
+  { log, addressBook }: ServeEnvironment,
+): { readonly tracing: Tracing; readonly exporter: TraceExporter } | undefined {
   const plan = service.tracing;
   if (plan === undefined) return undefined;
   const fields = { address: plan.address, "service-name": plan.serviceName, "service-instance-id": plan.instanceId, "sampling-rate": plan.samplingPerMillion };
   log.debug("distributed tracing enabled", fields);
-  const exporter = new TraceExporter(plan, SERVER_VERSION, addressBook, nodeClock, log);
+  const exporter = new TraceExporter(plan, member.version, addressBook, nodeClock, log);
   log.info("distributed tracing setup enabled");
   return { exporter, tracing: new Tracing(plan.samplingPerMillion, (span) => exporter.add(span)) };
 }
@@ -203,7 +206,7 @@ function serviceOptions({ member, service, gates }: Settings): Omit<ServeOptions
 /** The line in which etcd tells what it runs with; tools read some of its fields. */
 function tellSettings({ member, service, gates }: Settings, log: ZapLog): void {
   log.info("starting an etcd server", {
-    "etcd-version": "3.6.14",
+    "etcd-version": member.version,
     "git-sha": "quorum-lab",
     "go-version": `node${process.version}`,
     "go-os": process.platform,

@@ -9,6 +9,7 @@ import { type TlsInfo, noTls } from "../../ground/tls/tls-info.ts";
 import type { V2DiscoveryPlan } from "./v2-discovery.ts";
 import type { V3DiscoveryPlan } from "./v3-discovery.ts";
 import { ValueError, addressOf, parseBool, parseDuration, parseInteger, parseUrls } from "./values.ts";
+import { ETCD_RELEASES, ETCD_VERSION, isEtcdMinor, minorOf } from "../../ground/platform/etcd-versions.ts";
 
 /** A setting that cannot be, in etcd's words. Exit 1 after `failed to verify flags`. */
 export class SettingsError extends Error {
@@ -235,11 +236,18 @@ function discoverySettings(values: FlagValues): DiscoverySettings | undefined {
   };
 }
 
+/** @param compatibleWith the value of that flag */
+export function versionOf(compatibleWith: string, programVersion: string): string {
+  return isEtcdMinor(compatibleWith) && compatibleWith !== minorOf(programVersion) ? ETCD_RELEASES[compatibleWith] : programVersion;
+}
+
 /**
  * Checks the values and makes the settings of them.
+ * @param programVersion the etcd that it is unless the values say otherwise
  * @throws SettingsError, ValueError
  */
-export function settingsOf(values: FlagValues): Settings {
+export function settingsOf(values: FlagValues, programVersion = ETCD_VERSION): Settings {
+  const version = versionOf(values.text("compatible-with"), programVersion);
   refuseTwice(values);
   const listenPeerUrls = values.urls("listen-peer-urls");
   const listenClientUrls = values.urls("listen-client-urls");
@@ -264,7 +272,7 @@ export function settingsOf(values: FlagValues): Settings {
   if (advertiseClientUrls.length === 0) throw new SettingsError(UNSET_ADVERTISE);
   const compaction = autoCompaction(values);
   refuseBeyond(values);
-  const gates = gatesOf(values);
+  const gates = gatesOf(values, version);
   if (values.duration("compact-hash-check-time") <= 0) {
     const name = values.isSet("experimental-compact-hash-check-time") ? "experimental-compact-hash-check-time" : "compact-hash-check-time";
     throw new SettingsError(`--${name} must be >0 (set to ${values.text("compact-hash-check-time")})`);
@@ -302,6 +310,7 @@ export function settingsOf(values: FlagValues): Settings {
       tracing: tracing(values),
     },
     member: {
+      version,
       name,
       dataDir: values.text("data-dir") === "" ? `${name}.etcd` : values.text("data-dir"),
       walDir: values.text("wal-dir") === "" ? undefined : values.text("wal-dir"),

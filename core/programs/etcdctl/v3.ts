@@ -2,7 +2,7 @@
 import { type Command, Exit, runCommand } from "../cobra/command.ts";
 import type { Program } from "../program.ts";
 import { completionCommand } from "../cobra/completion.ts";
-import { API_VERSION, ETCD_VERSION } from "../version.ts";
+import { isSince37, minorOf, versionIn } from "../../ground/platform/etcd-versions.ts";
 import { authCommand } from "./commands/auth.ts";
 import { checkCommand } from "./commands/check.ts";
 import { electCommand } from "./commands/elect.ts";
@@ -19,13 +19,15 @@ import { txnCommand } from "./commands/txn.ts";
 import { userCommand } from "./commands/user.ts";
 import { watchCommand } from "./commands/watch.ts";
 import { globalFlags } from "./globals.ts";
-import { etcdctlHelp } from "./help.ts";
+import { helpOptions36 } from "./help-3.6.ts";
+import { helpOptions, optionsCommand } from "./help.ts";
 
 const version: Command = {
   use: "version",
   short: "Prints the version of etcdctl",
   run(_flags, io) {
-    io.stdout.write(`etcdctl version: ${ETCD_VERSION}\nAPI version: ${API_VERSION}\n`);
+    const own = versionIn(io.env);
+    io.stdout.write(`etcdctl version: ${own}\nAPI version: ${minorOf(own)}\n`);
     return Promise.resolve(Exit.Success);
   },
 };
@@ -51,8 +53,12 @@ const etcdctlTree: Command = {
     makeMirrorCommand,
     checkCommand,
     completionCommand(() => etcdctlTree),
+    optionsCommand,
     version,
   ],
 };
 
-export const etcdctlV3: Program = (io) => runCommand(etcdctlTree, io, { help: etcdctlHelp, usage: "stdout" });
+export const etcdctlV3: Program = (io) => {
+  const own = versionIn(io.env);
+  return runCommand(etcdctlTree, io, isSince37(own) ? helpOptions : helpOptions36(own));
+};

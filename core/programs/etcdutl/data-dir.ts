@@ -16,7 +16,7 @@ import { openAtRest } from "./at-rest.ts";
 import { reported } from "./failure.ts";
 import { migrateCommand } from "./migrate.ts";
 import { databaseOf, existing } from "./paths.ts";
-import { consoleLog, patienceOf } from "./tree.ts";
+import { consoleLog, patienceOf } from "./globals.ts";
 
 /** How long a lock is waited for before it is told, ms. */
 const TOLD_AFTER_MS = 1000;

@@ -1,11 +1,11 @@
 /**
  * migrate: brings a database's schema to another version (etcd etcdutl/etcdutl/migrate_command.go, server/storage/schema). The only change
- * that any version made is the mark of 3.6; the log must hold nothing that the target does not know.
+ * that any version made is the mark itself; the log must hold nothing that the target does not know.
  */
 import type { Backend } from "../../etcd/backend/backend.ts";
 import { readStorageVersion, saveStorageVersion } from "../../etcd/membership/cluster-records.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
+import { knowsSchemaOf, versionIn } from "../../ground/platform/etcd-versions.ts";
 import { readWal, validSnapshotEntries } from "../../etcd/wal/read-records.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
@@ -13,8 +13,8 @@ import { whenUnlocked } from "../when-unlocked.ts";
 import { requestOf } from "./backup/log.ts";
 import { openAtRest } from "./at-rest.ts";
 import { reported } from "./failure.ts";
-import { databaseOf, existing, snapOf, walOf } from "./paths.ts";
-import { consoleLog, patienceOf } from "./tree.ts";
+import { databaseOf, existing, walOf } from "./paths.ts";
+import { consoleLog, patienceOf } from "./globals.ts";
 
 interface Version {
   readonly major: number;
@@ -62,9 +62,8 @@ async function neededByLog(dataDir: string): Promise<Version | undefined> {
     () => validSnapshotEntries(nodeDisk, walOf(dataDir)),
     (message) => `failed to get the lastest snapshot: ${message}`,
   );
-  const snapshot = await new Snapshotter(nodeDisk, snapOf(dataDir)).loadNewest(recorded);
   const { entries } = await reported(
-    () => readWal(nodeDisk, walOf(dataDir), snapshot?.metadata ?? { index: 0, term: 0 }),
+    () => readWal(nodeDisk, walOf(dataDir), recorded.at(-1) ?? { index: 0, term: 0 }),
     (message) => `failed to read wal: ${message}`,
   );
   let needed: Version | undefined;
@@ -77,11 +76,11 @@ async function neededByLog(dataDir: string): Promise<Version | undefined> {
 }
 
 /** Why the schema cannot go from one to the other; undefined: it can. */
-function obstacle(current: Version, target: Version, needed: Version | undefined): string | undefined {
+function obstacle(current: Version, target: Version, needed: Version | undefined, own: string): string | undefined {
   if (current.major !== target.major) return "cannot create migration plan: changing major storage version is not supported";
   const [low, high] = [Math.min(current.minor, target.minor), Math.max(current.minor, target.minor)];
   const steps = Array.from({ length: high - low }, (_, index) => low + 1 + index);
-  const unknown = (current.minor < target.minor ? steps : steps.reverse()).find((step) => step !== MARKED_MINOR);
+  const unknown = (current.minor < target.minor ? steps : steps.reverse()).find((step) => !knowsSchemaOf(step, own));
   if (unknown !== undefined) return `cannot create migration plan: version ${JSON.stringify(full({ major: current.major, minor: unknown }))} is not supported`;
   if (isLess(target, current) && needed !== undefined && isLess(target, needed)) {
     return `cannot downgrade storage, WAL contains newer entries, as the target version (${full(target)}) is lower than the version (${full(needed)}) detected from WAL logs`;
@@ -99,7 +98,7 @@ async function migrate(backend: Backend, dataDir: string, target: Version, force
   if (current.major !== target.major) {
     consoleLog(io, "ERROR", "Changing major storage version is not supported", { "storage-version": full(current), "target-storage-version": full(target) });
   }
-  const problem = obstacle(current, target, needed);
+  const problem = obstacle(current, target, needed, versionIn(io.env));
   if (problem !== undefined && !force) throw new ExitError(Exit.Error, problem);
   saveStorageVersion(backend, target.major > 3 || target.minor >= MARKED_MINOR ? full(target) : undefined);
   await backend.commit();

@@ -10,7 +10,7 @@ import type { ProgramIo } from "../program.ts";
 import { reported } from "./failure.ts";
 import { snapOf, walOf } from "./paths.ts";
 import { restoreMember, type RestorePlan } from "./restore-member.ts";
-import { consoleLog } from "./tree.ts";
+import { consoleLog } from "./globals.ts";
 
 /** etcd maps so much of a database at first; told in the log, nothing is mapped here. */
 const MAP_BYTES = 10 * 1024 ** 3;

@@ -9,7 +9,7 @@ import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
 import { reported } from "./failure.ts";
-import { patienceOf } from "./tree.ts";
+import { patienceOf } from "./globals.ts";
 
 export interface SnapshotStatus {
   readonly hash: number;

@@ -1,5 +1,5 @@
 /** The command line of `quorum-lab lab`. */
-import { LAB_TEMPLATES, type LabShape, settledShape, shapeProblem } from "../../lab/contract/labs.ts";
+import { LAB_TEMPLATES, type LabShape, settledShape, shapeProblem, usualEtcd } from "../../lab/contract/labs.ts";
 
 export type LabRequest =
   | { readonly verb: "list" }
@@ -21,6 +21,7 @@ export const LAB_USAGE = `  quorum-lab lab list [--json]
       the labs of your library; --labs DIR takes another folder for the library, with start and sh too
   quorum-lab lab create NAME [--template ${LAB_TEMPLATES.map((one) => one.id).join("|")}]
              [--members N] [--learners N] [--spare N] [--tls] [--auth] [--flags 3.6|3.4] [--kubernetes] [--flavour systemd|kubeadm]
+             [--compatible-with 3.7|3.6]
       a new lab; start it with quorum-lab --lab NAME
   quorum-lab lab clone NAME NEW-NAME, lab rename NAME NEW-NAME, lab delete NAME [--confirm NAME]
       of labs that are not open; delete asks for the name
@@ -37,6 +38,7 @@ export const LAB_OPTIONS = {
   spare: text,
   flags: text,
   flavour: text,
+  "compatible-with": text,
   confirm: text,
   tls: plain,
   auth: plain,
@@ -98,12 +100,15 @@ function shapeOf(values: Values, { fail, count }: Checks): LabShape {
   if (style !== "3.6" && style !== "3.4") return fail("--flags is 3.6 or 3.4");
   const flavour = values.flavour ?? shape.flavour;
   if (flavour !== "systemd" && flavour !== "kubeadm") return fail("--flavour is systemd or kubeadm");
+  const etcd = values["compatible-with"] ?? usualEtcd(flavour);
+  if (etcd !== "3.7" && etcd !== "3.6") return fail("--compatible-with is 3.7 or 3.6");
   const made = settledShape({
     voters: count("members", values.members, shape.voters, 0, 9),
     learners: count("learners", values.learners, shape.learners, 0, 2),
     spare: count("spare", values.spare, shape.spare, 0, 9),
     tls: shape.tls || values.tls === true,
     auth: shape.auth || values.auth === true,
+    etcd,
     flags: style,
     flavour,
     kubernetes: shape.kubernetes || values.kubernetes === true,

@@ -57,6 +57,7 @@
     <label>{t.members}<input class="field" type="number" min="0" max="9" value={shape.voters} oninput={(event) => (shape = { ...shape, voters: amount(event) })} data-testid="lab-members" /></label>
     <label>{t.learners}<input class="field" type="number" min="0" max="2" value={shape.learners} oninput={(event) => (shape = { ...shape, learners: amount(event) })} data-testid="lab-learners" /></label>
     <label>{t.spare}<input class="field" type="number" min="0" max="9" value={shape.spare} oninput={(event) => (shape = { ...shape, spare: amount(event) })} data-testid="lab-spare" /></label>
+    <div class="over">{t.etcd}<Segments label={t.etcd} choices={[["3.7", "3.7"], ["3.6", "3.6"]] as const} value={shape.etcd} onchange={(etcd) => (shape = { ...shape, etcd })} /></div>
     <div class="over">{t.flags}<Segments label={t.flags} choices={[["3.6", t.flagsOf["3.6"]], ["3.4", t.flagsOf["3.4"]]] as const} value={shape.flags} onchange={(flags) => (shape = { ...shape, flags })} /></div>
     <div class="over">{t.flavour}<Segments label={t.flavour} choices={[["systemd", t.flavourOf.systemd], ["kubeadm", t.flavourOf.kubeadm]] as const} value={shape.flavour} onchange={(flavour) => (shape = settledShape({ ...shape, flavour }))} /></div>
   </div>

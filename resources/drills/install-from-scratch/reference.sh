@@ -1,5 +1,5 @@
-tar -xzf /opt/etcd-v3.6.14-linux-amd64.tar.gz -C /opt
-cp /opt/etcd-v3.6.14-linux-amd64/etcd /opt/etcd-v3.6.14-linux-amd64/etcdctl /opt/etcd-v3.6.14-linux-amd64/etcdutl /usr/local/bin/
+tar -xzf /opt/etcd-v3.7.4-linux-amd64.tar.gz -C /opt
+cp /opt/etcd-v3.7.4-linux-amd64/etcd /opt/etcd-v3.7.4-linux-amd64/etcdctl /opt/etcd-v3.7.4-linux-amd64/etcdutl /usr/local/bin/
 chmod +x /usr/local/bin/etcd /usr/local/bin/etcdctl /usr/local/bin/etcdutl
 cat > /etc/systemd/system/etcd.service <<'EOF'
 [Unit]

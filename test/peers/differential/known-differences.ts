@@ -1,6 +1,6 @@
 /**
- * Where our member, which is a 3.6, answers otherwise than real ones: than 3.4 because 3.6 decided so, than 3.7 because that came later. Each
- * names where etcd does it. Against 3.6 itself nothing is known to differ but the version.
+ * Where our member answers otherwise than real ones. As a 3.6 it differs from 3.4 because 3.6 decided so, and from 3.6 in nothing that is known
+ * but the version; as a 3.7 it differs from 3.7 in a few things. Each names where etcd does it.
  */
 import type { Comparable } from "./comparable.ts";
 import type { Step, Target } from "./step.ts";
@@ -10,7 +10,7 @@ export interface KnownDifference {
   readonly what: string;
   /** in the sources of the later version */
   readonly source: string;
-  /** the real member's answer as 3.6 would give it; as it was where this does not concern it */
+  /** the real member's answer as ours would give it; as it was where this does not concern it */
   settle(step: Step, real: Comparable, ours: Comparable): Comparable;
 }
 
@@ -102,14 +102,14 @@ const OWN_VERSION: KnownDifference = {
   settle: (step, real, ours) => (step.kind === "call" && step.method.name === "Status" ? withoutIn36(["version"], real, ours) : real),
 };
 
-const SINCE_36: readonly KnownDifference[] = [
+const FROM_37: readonly KnownDifference[] = [
   OWN_VERSION,
   {
     what: "messages are read by Google's own library: it has one text for all that is broken, and passes over a field of another type, so that such a request may come as far as the log",
     source: "google.golang.org/protobuf, proto/decode.go",
     settle: (step, real, ours) => {
       if (step.kind === "raw" && ours.message.startsWith("grpc: error unmarshalling request")) return ours;
-      return step.kind === "call" && step.method.name === "Status" ? withoutIn36(["storageVersion", "raftIndex", "raftAppliedIndex"], real, ours) : real;
+      return step.kind === "call" && step.method.name === "Status" ? withoutIn36(["raftIndex", "raftAppliedIndex"], real, ours) : real;
     },
   },
   {
@@ -122,26 +122,7 @@ const SINCE_36: readonly KnownDifference[] = [
     },
   },
   {
-    what: "a 3.7 goes down to 3.6, ours to 3.5",
-    source: "server/etcdserver/version/downgrade.go, allowedDowngradeVersion",
-    settle: (step, real, ours) => {
-      if (step.kind !== "call") return real;
-      return step.method.name === "Downgrade" ? ours : step.method.name === "Status" ? withoutIn36(["downgradeInfo"], real, ours) : real;
-    },
-  },
-  {
-    what: "AuthStatus answers everybody",
-    source: "server/etcdserver/apply/auth.go, needAdminPermission",
-    settle: (step, real, ours) => (step.kind === "call" && step.method.name === "AuthStatus" && real.status === "0" ? ours : real),
-  },
-  {
-    what: "a put is refused for its lease before it is for the key that it wants to keep something of",
-    source: "server/etcdserver/txn/put.go, checkPut",
-    settle: (step, real, ours) =>
-      step.kind === "call" && real.message.endsWith("requested lease not found") && ours.message.endsWith("key not found") ? ours : real,
-  },
-  {
-    what: "keys without their values come from the index, which does not know their leases",
+    what: "keys without their values come from the index, which does not know their leases; ours does",
     source: "server/storage/mvcc/kvstore_txn.go, FastKeysOnly",
     settle: (step, real, ours) =>
       step.kind === "call" && show(step.requests[0]!).includes("keys_only:true")
@@ -150,7 +131,7 @@ const SINCE_36: readonly KnownDifference[] = [
   },
 ];
 
-export const KNOWN_DIFFERENCES: Readonly<Record<Target, readonly KnownDifference[]>> = { "3.4": SINCE_34, "3.6": [OWN_VERSION], "3.7": SINCE_36 };
+export const KNOWN_DIFFERENCES: Readonly<Record<Target, readonly KnownDifference[]>> = { "3.4": SINCE_34, "3.6": [OWN_VERSION], "3.7": FROM_37 };
 
 /** Keys that stand there without a value and without a lease have the lease that ours tells. */
 function withLeases(real: Value, ours: Value | undefined): Value {

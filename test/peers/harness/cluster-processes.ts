@@ -8,6 +8,8 @@ import { etcdctl } from "./programs.ts";
 
 export class ClusterProcesses {
   readonly members: MemberProcess[] = [];
+  /** the etcd that ours are which are added from now on */
+  compatibleWith = "3.7";
 
   private constructor(
     readonly folder: string,
@@ -25,7 +27,7 @@ export class ClusterProcesses {
     { like, ...kind }: { readonly real?: boolean | string; readonly lab?: boolean; readonly like?: MemberProcess } = {},
   ): Promise<MemberProcess> {
     const [clientPort, peerPort] = like === undefined ? await freePorts(2) : [like.plan.clientPort, like.plan.peerPort];
-    const member = new MemberProcess({ name, folder: this.folder, clientPort: clientPort!, peerPort: peerPort!, ...kind });
+    const member = new MemberProcess({ name, folder: this.folder, clientPort: clientPort!, peerPort: peerPort!, compatibleWith: this.compatibleWith, ...kind });
     this.members.push(member);
     return member;
   }

@@ -17,6 +17,8 @@ export interface MemberPlan {
   readonly peerPort: number;
   /** a real etcd in place of ours: the installed one, or the program of this path */
   readonly real?: boolean | string;
+  /** the etcd that ours is; absent: 3.7. A real one is what it is */
+  readonly compatibleWith?: string;
   /** with a channel to this process, as a lab has one */
   readonly lab?: boolean;
 }
@@ -67,7 +69,8 @@ export class MemberProcess {
       ...extra,
     ];
     const real = this.plan.real === true ? realEtcd! : (this.plan.real ?? false);
-    const [command, args] = real === false ? [process.execPath, [await ourEtcd(), ...flags]] : [real, flags];
+    const acting = this.plan.compatibleWith === undefined ? [] : [`--compatible-with=${this.plan.compatibleWith}`];
+    const [command, args] = real === false ? [process.execPath, [await ourEtcd(), ...acting, ...flags]] : [real, flags];
     const stdio: StdioOptions = this.plan.lab === true ? ["ignore", "pipe", "pipe", "ipc"] : ["ignore", "pipe", "pipe"];
     const child = spawn(command, args, { stdio, cwd: this.plan.folder });
     this.child = child;

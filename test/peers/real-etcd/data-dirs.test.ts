@@ -1,10 +1,11 @@
 /**
  * One data-dir in both hands, for each real etcd of today: ours fills it and is killed, their tools read and defragment it, a real member
- * goes on with it, our tools do the same to what that left, and where its version allows it ours takes over again. Whoever opens it tells
+ * goes on with it, our tools do the same to what that left, and ours takes over again. Ours is of the same version. Whoever opens it tells
  * the same of it; so do both `etcdutl`.
  */
 import { execFile } from "node:child_process";
-import { join } from "node:path";
+import { readdir, rm } from "node:fs/promises";
+import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { etcdutl } from "../../../core/programs/etcdutl/index.ts";
@@ -15,6 +16,7 @@ import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { MemberProcess } from "../harness/member-process.ts";
 import { runProgram } from "../program-run.ts";
 import { type Release, isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
+import { isSince37, minorOf } from "../../../core/ground/platform/etcd-versions.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
@@ -114,12 +116,13 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();
+    cluster.compatibleWith = minorOf(release.version);
   });
   afterEach(() => cluster.end());
 
   /** Another program goes on where the last one was killed. */
-  const next = (real: string | false): MemberProcess => {
-    const member = new MemberProcess({ ...cluster.members[0]!.plan, real });
+  const next = (real: string | false, compatibleWith = cluster.compatibleWith): MemberProcess => {
+    const member = new MemberProcess({ ...cluster.members[0]!.plan, real, compatibleWith });
     cluster.members.push(member);
     return member;
   };
@@ -148,10 +151,19 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
     await bothSay(release, database);
     expect(await runProgram(etcdutl, ["defrag", `--data-dir=${ours!.dataDir}`])).toMatchObject({ code: 0 });
 
-    const newer = release.version.startsWith("3.7.");
-    expect(await picture(await open(newer ? release.etcd : false))).toEqual(second);
-    await cluster.members.at(-1)!.stop("SIGKILL");
-    // what 3.7 has written is refused, in the words of a real 3.6
-    if (newer && isBuilt(newest36)) expect(await refusal(next(false))).toEqual(await refusal(next(newest36.etcd)));
+    expect(await picture(await open(false))).toEqual(second);
+    await cluster.members.at(-1)!.stop("SIGTERM");
+    if (!isSince37(release.version)) return;
+
+    // what a 3.7 has written is refused by a 3.6, in the same words
+    if (isBuilt(newest36)) expect(await refusal(next(false, "3.6"))).toEqual(await refusal(next(newest36.etcd)));
+    // a 3.7 does without the files of its snapshots
+    for (const kind of [false, release.etcd] as const) {
+      for (const name of await readdir(dirname(database))) if (name.endsWith(".snap")) await rm(join(dirname(database), name));
+      const member = await open(kind);
+      expect(member.output).toContain("constructed a snapshot from WAL record");
+      expect(await picture(member)).toEqual(second);
+      await member.stop("SIGTERM");
+    }
   });
 });

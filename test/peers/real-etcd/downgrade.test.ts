@@ -1,20 +1,23 @@
-/** A downgrade from 3.6 to 3.5, as ours and a real 3.6 prepare for it: the schema of the older version, and a snapshot that it can start from. */
+/** A downgrade by one version, as ours and a real etcd prepare for it: the schema of the older version, and a snapshot that it can start from. */
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import { DowngradeRequest_DowngradeAction, MaintenanceService } from "../../../core/ground/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
-import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
+import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 
-const real = pinnedReleases.find(({ version }) => version.startsWith("3.6."))!;
-
-describe("a member that is to be downgraded", () => {
+describe.each([
+  ["3.7", "3.6"],
+  ["3.6", "3.5"],
+])("a member of %s that is to be downgraded to %s", (minor, target) => {
+  const real = newestOf(minor);
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();
+    cluster.compatibleWith = minor;
   });
   afterEach(() => cluster.end());
 
@@ -23,11 +26,11 @@ describe("a member that is to be downgraded", () => {
     const [member] = cluster.members;
     const client = new Client(connect(member!.clientUrl));
     try {
-      await expect.poll(async () => (await client.status()).storageVersion).toBe("3.6.0");
+      await expect.poll(async () => (await client.status()).storageVersion).toBe(`${minor}.0`);
       const snapshots = async (): Promise<string[]> => (await readdir(join(member!.dataDir, "member", "snap"))).filter((name) => name.endsWith(".snap"));
       expect(await snapshots()).toEqual([]);
-      await client.call(MaintenanceService.Downgrade, { action: DowngradeRequest_DowngradeAction.ENABLE, version: "3.5" });
-      await expect.poll(async () => (await client.status()).storageVersion).toBe("3.5.0");
+      await client.call(MaintenanceService.Downgrade, { action: DowngradeRequest_DowngradeAction.ENABLE, version: target });
+      await expect.poll(async () => (await client.status()).storageVersion).toBe(`${target}.0`);
       await expect.poll(snapshots).toHaveLength(1);
       await member!.said(/"msg":"triggering snapshot".*"snapshot-forced":true/);
     } finally {

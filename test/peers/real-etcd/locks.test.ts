@@ -10,12 +10,11 @@ import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import type { MemberProcess } from "../harness/member-process.ts";
 import { missingFrom } from "../harness/writer.ts";
 import { runProgram } from "../program-run.ts";
-import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
+import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 
 vi.setConfig({ testTimeout: 60_000 });
 
-/** Ours cannot go on with what 3.7 has written. */
-const release = pinnedReleases.find(({ version }) => version.startsWith("3.6."))!;
+const release = newestOf("3.7");
 /** A program that does not wait has written by then. */
 const A_WHILE_MS = 700;
 

@@ -12,6 +12,7 @@ import { freePorts } from "../harness/ports.ts";
 import { ourEtcd } from "../harness/programs.ts";
 import { type ProgramOutcome, runProgram } from "../program-run.ts";
 import { isBuilt, needsRelease, newestOf, type Release } from "./releases.ts";
+import { ETCD_MINORS, ETCD_RELEASES, type EtcdMinor, VERSION_VARIABLE } from "../../../core/ground/platform/etcd-versions.ts";
 
 const key = Buffer.from("a");
 
@@ -49,8 +50,8 @@ socket-options:
 name: m2
 `;
 
-function oddMember(release?: Release): void {
-  const isLike = (minor: string): boolean => release?.version.startsWith(minor) ?? true;
+/** @param release absent: ours */
+function oddMember(minor: EtcdMinor, release?: Release): void {
   let folder: string;
   let member: ChildProcess;
   let client: Client;
@@ -65,7 +66,7 @@ function oddMember(release?: Release): void {
 
   function ctl(line: string, endpoints = url): Promise<ProgramOutcome> {
     const argv = [`--endpoints=${endpoints}`, "--dial-timeout=30s", "--command-timeout=30s", ...line.split(" ")];
-    if (release === undefined) return runProgram(etcdctl, argv);
+    if (release === undefined) return runProgram(etcdctl, argv, "", { [VERSION_VARIABLE]: ETCD_RELEASES[minor] });
     return new Promise((resolve) =>
       execFile(release.etcdctl, argv, { env: {} }, (error, stdout, stderr) => resolve({ code: Number(error?.code ?? 0), stdout, stderr })),
     );
@@ -75,7 +76,10 @@ function oddMember(release?: Release): void {
     folder = mkdtempSync(join(tmpdir(), "quorum-lab-odd-"));
     const urls = (await freePorts(2)).map((port) => `http://127.0.0.1:${port}`);
     url = urls[0]!;
-    writeFileSync(join(folder, "etcd.yml"), config(url, urls[1]!));
+    writeFileSync(
+      join(folder, "etcd.yml"),
+      release === undefined ? config(url, urls[1]!).replace("wal-dir:", `compatible-with: "${minor}"\nwal-dir:`) : config(url, urls[1]!),
+    );
     const [program, ...args] = release === undefined ? [process.execPath, await ourEtcd()] : [release.etcd];
     member = spawn(program, [...args, "--config-file=etcd.yml"], { cwd: folder, stdio: ["ignore", "ignore", "pipe"] });
     client = new Client(connect(url));
@@ -142,15 +146,16 @@ function oddMember(release?: Release): void {
     expect(await ctl("get a", form.replaceAll("AT", new URL(url).host))).toMatchObject({ code: 0, stdout: "a\n1\n" });
   });
 
-  if (isLike("3.6")) {
-    it("counts a keep-alive stream that its client ends as Unavailable", async () => {
-      const stream = client.leaseKeepAlive();
-      await stream.write({ ID: 1n });
-      await stream.responses[Symbol.asyncIterator]().next();
-      stream.cancel();
-      await expect.poll(() => metric('grpc_server_handled_total{grpc_code="Unavailable",grpc_method="LeaseKeepAlive"')).toBe(1);
-    });
+  const ended = minor === "3.6" ? "Unavailable" : "Canceled";
+  it(`counts a keep-alive stream that its client ends as ${ended}`, async () => {
+    const stream = client.leaseKeepAlive();
+    await stream.write({ ID: 1n });
+    await stream.responses[Symbol.asyncIterator]().next();
+    stream.cancel();
+    await expect.poll(() => metric(`grpc_server_handled_total{grpc_code="${ended}",grpc_method="LeaseKeepAlive"`)).toBe(1);
+  });
 
+  if (minor === "3.6") {
     it.each([
       ["https:AT", "address https:AT: too many colons in address"],
       ["tcp://AT", "address tcp://AT: too many colons in address"],
@@ -165,7 +170,11 @@ function oddMember(release?: Release): void {
     });
   }
 
-  if (isLike("3.7")) {
+  if (minor === "3.7") {
+    it("renews leases quickly unless it is told not to", async () => {
+      expect(await metric('etcd_server_feature_enabled{name="FastLeaseKeepAlive"')).toBe(1);
+    });
+
     it("measures requests, and what it sends to watchers", async () => {
       await client.deleteRange({ key: Buffer.from("none") });
       await client.txn({});
@@ -195,9 +204,13 @@ function oddMember(release?: Release): void {
       const { token } = await client.call(pb.AuthService.Authenticate, { name: "root", password: "r" });
       for (const line of ["get a", "get a --stream", "get a --user=nobody"]) expect((await ctl(`${line} --auth-jwt-token=${token}`)).stdout).toBe("a\n1\n");
       expect((await ctl("get a --auth-jwt-token=wrong")).stderr).toContain("Error: etcdserver: invalid auth token\n");
+      expect((await ctl("auth status")).stdout).toContain("Authentication Status: true\n");
     });
   }
 }
 
-describe("our member with odd settings", () => oddMember());
-for (const release of ["3.6", "3.7"].map(newestOf)) describe.skipIf(!isBuilt(release))(`a real one (${needsRelease(release)})`, () => oddMember(release));
+for (const minor of ETCD_MINORS) {
+  const release = newestOf(minor);
+  describe(`our member with odd settings, as a ${minor}`, () => oddMember(minor));
+  describe.skipIf(!isBuilt(release))(`a real one (${needsRelease(release)})`, () => oddMember(minor, release));
+}

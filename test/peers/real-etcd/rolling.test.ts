@@ -1,15 +1,16 @@
 /**
- * A cluster of ours becomes one of real etcd and ours again, member by member in their own data-dirs, with clients all the time: as an
- * upgrade to 3.7 and the downgrade from it where the release is newer than ours, and as it stands where it is a 3.6.
+ * Rolling upgrades and downgrades between ours and real etcd, member by member in their own data-dirs, with clients all the time. Each kind of
+ * member goes on with what the other has left, in both versions.
  */
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import { DowngradeRequest_DowngradeAction, MaintenanceService, type StatusResponse } from "../../../core/ground/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { keptHashes } from "../harness/kept-hashes.ts";
-import { MemberProcess } from "../harness/member-process.ts";
-import { describeWithEach } from "../harness/real-etcds.ts";
+import { type MemberPlan, MemberProcess } from "../harness/member-process.ts";
+import { havePeers, needsPeers, realMinor } from "../harness/programs.ts";
 import { Writer, missingFrom } from "../harness/writer.ts";
+import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 
 vi.setConfig({ testTimeout: 300_000 });
 
@@ -22,7 +23,10 @@ async function statusOf({ clientUrl }: MemberProcess): Promise<StatusResponse> {
   }
 }
 
-describeWithEach("a rolling change to etcd", ["3.7.4"], ({ minor, etcd }) => {
+const [real36, real37] = [newestOf("3.6"), newestOf("3.7")];
+const needs = `${needsRelease(real37)}; ${needsPeers}`;
+
+describe.skipIf(!isBuilt(real36) || !isBuilt(real37) || !havePeers)(`a rolling change (${needs})`, () => {
   let cluster: ClusterProcesses;
   let writer: Writer | undefined;
   beforeEach(async () => {
@@ -33,10 +37,10 @@ describeWithEach("a rolling change to etcd", ["3.7.4"], ({ minor, etcd }) => {
     await cluster.end();
   });
 
-  const replaceAll = async (real: string | false): Promise<void> => {
+  const replaceAll = async (kind: Pick<MemberPlan, "real" | "compatibleWith">): Promise<void> => {
     for (const [at, old] of cluster.members.entries()) {
       await old.stop("SIGTERM");
-      const member = new MemberProcess({ ...old.plan, real });
+      const member = new MemberProcess({ ...old.plan, ...kind });
       cluster.members[at] = member;
       await member.start(cluster.initialCluster, "existing", ["--pre-vote=true"]);
       await member.ready();
@@ -48,24 +52,46 @@ describeWithEach("a rolling change to etcd", ["3.7.4"], ({ minor, etcd }) => {
       .poll(async () => Promise.all(cluster.members.map(async (member) => (await statusOf(member)).storageVersion)), { timeout: 60_000 })
       .toEqual(cluster.members.map(() => version));
 
-  it.skipIf(minor === "3.4")("and back loses nothing", async () => {
-    await cluster.startNew([false, false, false]);
+  const begin = async (kind: boolean | string): Promise<void> => {
+    await cluster.startNew([kind, kind, kind], ["--pre-vote=true"]);
     writer = new Writer(cluster.endpoints);
     await writer.more(50);
-    await replaceAll(etcd);
-    await untilAllAre(`${minor}.0`);
-    if (minor !== "3.6") {
-      const client = new Client(connect(cluster.members[0]!.clientUrl));
-      await client.call(MaintenanceService.Downgrade, { action: DowngradeRequest_DowngradeAction.ENABLE, version: "3.6" });
-      client.close();
-      await untilAllAre("3.6.0");
-    }
-    await replaceAll(false);
-    await writer.stop();
-    for (const { clientUrl } of cluster.members) expect(await missingFrom(clientUrl, writer.acknowledged)).toEqual([]);
+  };
+  const enableDowngrade = async (): Promise<void> => {
+    const client = new Client(connect(cluster.members[0]!.clientUrl));
+    await client.call(MaintenanceService.Downgrade, { action: DowngradeRequest_DowngradeAction.ENABLE, version: "3.6" });
+    client.close();
+    await untilAllAre("3.6.0");
+  };
+  const nothingIsLost = async (): Promise<void> => {
+    await writer!.stop();
+    for (const { clientUrl } of cluster.members) expect(await missingFrom(clientUrl, writer!.acknowledged)).toEqual([]);
     expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
     // whoever leads ends the downgrade once nobody is newer
     await expect.poll(async () => (await statusOf(cluster.members[1]!)).downgradeInfo?.enabled ?? false, { timeout: 60_000 }).toBe(false);
     for (const { output } of cluster.members) expect(output).not.toMatch(/"level":"(?:fatal|panic)"/);
+  };
+
+  it("from ours as 3.6 up to real 3.7, and down again, loses nothing", async () => {
+    cluster.compatibleWith = "3.6";
+    await begin(false);
+    await replaceAll({ real: real37.etcd });
+    await untilAllAre("3.7.0");
+    await enableDowngrade();
+    await replaceAll({ real: false });
+    await nothingIsLost();
+  });
+
+  it.skipIf(realMinor !== "3.4")("from real 3.4 through ours as 3.6 and 3.7 to real 3.7, and through ours down to real 3.6, loses nothing", async () => {
+    await begin(true);
+    await replaceAll({ real: false, compatibleWith: "3.6" });
+    await untilAllAre("3.6.0");
+    await replaceAll({ compatibleWith: "3.7" });
+    await untilAllAre("3.7.0");
+    await replaceAll({ real: real37.etcd });
+    await replaceAll({ real: false });
+    await enableDowngrade();
+    await replaceAll({ real: real36.etcd });
+    await nothingIsLost();
   });
 });

@@ -1,6 +1,6 @@
 /**
  * Snapshots between ours and etcd of today, by each other's tools: real etcdctl takes one of ours, real etcdutl restores it and a real member
- * starts with it; and the other way round, where a real 3.7 has to go on with its own, which no 3.6 takes.
+ * starts with it; and the other way round. Ours is of the same version as the real one.
  */
 import { execFile } from "node:child_process";
 import { join } from "node:path";
@@ -11,6 +11,7 @@ import { etcdutl } from "../../../core/programs/etcdutl/index.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { runProgram } from "../program-run.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
+import { minorOf } from "../../../core/ground/platform/etcd-versions.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -20,6 +21,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();
+    cluster.compatibleWith = minorOf(release.version);
   });
   afterEach(() => cluster.end());
 
@@ -32,7 +34,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
 
   it.skipIf(!isBuilt(release)).each([
     ["of ours, by their tools, starts a real member", false, theirs, release.etcd],
-    ["of a real member, by our tools, starts the next", release.etcd, ours, release.version.startsWith("3.7.") ? release.etcd : false],
+    ["of a real member, by our tools, starts the next", release.etcd, ours, false],
   ] as readonly [string, string | false, { readonly etcdctl: Tool; readonly etcdutl: Tool }, string | false][])("%s", async (_title, from, tools, to) => {
     await cluster.startNew([from]);
     const [source] = cluster.members;

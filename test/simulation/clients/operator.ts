@@ -109,6 +109,15 @@ export class Operator {
     if (isLearner) await this.promote(host);
   }
 
+  async enableDowngrade(version: string): Promise<void> {
+    const request = pb.DowngradeRequest.create({ action: pb.DowngradeRequest_DowngradeAction.ENABLE, version });
+    await this.insist(
+      `downgrade enable ${version}`,
+      (server) => server.maintenance.downgrade(request),
+      () => this.world.hosts.some(({ state }) => state?.cluster.downgradeInfo().enabled === true),
+    );
+  }
+
   /** Turns auth on, for users who show certificates. All may do everything, until `allow` says otherwise. */
   async secure(users: readonly string[]): Promise<void> {
     const options = UserAddOptions.create({ noPassword: true });

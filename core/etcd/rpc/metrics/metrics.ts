@@ -12,6 +12,7 @@ import { exposition, EXPOSITION_TYPE } from "./exposition.ts";
 import type { HandlingTimes } from "./handling-times.ts";
 import { processSamples } from "./process-samples.ts";
 import type { WatchTimes } from "./watch-times.ts";
+import { isSince37 } from "../../../ground/platform/etcd-versions.ts";
 
 export interface MetricSources {
   readonly server: EtcdServer;
@@ -67,19 +68,20 @@ function allSamples(sources: MetricSources): MetricSample[] {
   ];
 }
 
-/** Methods registered after etcd has preset its counters, and one that 3.6 does not have: shown once they were called. */
-function isLate({ service, method }: MethodCounters): boolean {
-  return service.startsWith("v3") || method === "RangeStream";
+/** Methods registered after etcd has preset its counters, and one that came with 3.7: shown once they were called. */
+function isLate({ service, method }: MethodCounters, since37: boolean): boolean {
+  return service.startsWith("v3") || (method === "RangeStream" && !since37);
 }
 
 /** etcd 3.6 takes each keep-alive stream that is cancelled for one that lost its leader (v3rpc/lease.go), and alert rules are written around that. */
-function handledWith({ method, handled }: MethodCounters, code: Code): number {
-  if (method !== "LeaseKeepAlive") return handled[code]!;
+function handledWith({ method, handled }: MethodCounters, code: Code, since37: boolean): number {
+  if (since37 || method !== "LeaseKeepAlive") return handled[code]!;
   if (code === Code.Canceled) return 0;
   return handled[code]! + (code === Code.Unavailable ? handled[Code.Canceled]! : 0);
 }
 
-function grpcSamples({ routes, builder, handling }: MetricSources): MetricSample[] {
+function grpcSamples({ server, routes, builder, handling }: MetricSources): MetricSample[] {
+  const since37 = isSince37(server.serverVersion);
   const samples: MetricSample[] = [];
   let receivedBytes = 0;
   let sentBytes = 0;
@@ -87,7 +89,7 @@ function grpcSamples({ routes, builder, handling }: MetricSources): MetricSample
   for (const [path, { counters }] of routes) {
     receivedBytes += counters.receivedBytes;
     sentBytes += counters.sentBytes;
-    const late = isLate(counters);
+    const late = isLate(counters, since37);
     if (late && counters.started === 0) continue;
     // labels in order of their names, as Prometheus' client writes them
     const labels = { grpc_method: counters.method, grpc_service: counters.service, grpc_type: counters.type };
@@ -95,7 +97,7 @@ function grpcSamples({ routes, builder, handling }: MetricSources): MetricSample
     count("grpc_server_msg_received_total", labels, counters.received);
     count("grpc_server_msg_sent_total", labels, counters.answers);
     for (const name of CODE_NAMES) {
-      const handled = handledWith(counters, Code[name]);
+      const handled = handledWith(counters, Code[name], since37);
       if (!late || handled > 0) count("grpc_server_handled_total", { grpc_code: name, ...labels }, handled);
     }
     const histogram = handling?.of(path);

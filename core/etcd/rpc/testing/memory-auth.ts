@@ -51,7 +51,7 @@ export class MemoryAuth implements AuthCalls {
 
   private async apply<T extends AuthResponse>(request: Partial<InternalRaftRequest>, context: RequestContext | undefined): Promise<T> {
     const info = context === undefined ? undefined : this.identify(context);
-    return applyAuth(this.store, InternalRaftRequest.create(request), { info, header: this.header, tokenIndex: 1 }) as T;
+    return applyAuth(this.store, InternalRaftRequest.create(request), { statusIsPublic: false, info, header: this.header, tokenIndex: 1 }) as T;
   }
 }
 

@@ -9,6 +9,7 @@ import { ShellSession } from "../shell-session.ts";
 import { type FaultRow, type JournalLine, type ShellHost, type ShellWorld, type UnitActivity, UnitError, type UnitStatus } from "../world.ts";
 import { HostTree } from "../../files/host-tree.ts";
 import { openOwners } from "../../files/host-owners.ts";
+import { ETCD_VERSION } from "../../../ground/platform/etcd-versions.ts";
 
 export interface SmallWorld extends ShellWorld {
   readonly folder: string;
@@ -112,6 +113,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       },
       runEtcd: talk("etcd"),
       runApiserver: talk("kube-apiserver"),
+      versionOf: () => ETCD_VERSION,
       processes: () => [{ pid: 100, ports: [2379], user: "root", state: "S", startedAt: 0, command: "/usr/local/bin/etcd" }],
       signal: (pid, signal) => {
         calls.push(`signal ${pid} ${signal}`);

@@ -5,6 +5,7 @@
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { writeTar } from "../tar-archive.ts";
+import { isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../../ground/platform/etcd-versions.ts";
 
 const PLACE =
   /^https:\/\/(?:github\.com\/etcd-io\/etcd\/releases\/download|github\.com\/coreos\/etcd\/releases\/download|storage\.googleapis\.com\/etcd)\/v(\d+\.\d+\.\d+)\/(etcd-v[\d.]+-[a-z]+-[a-z0-9]+)\.tar\.gz$/;
@@ -21,20 +22,21 @@ const CFSSL = /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\
 export async function releaseAt(url: string): Promise<Buffer | undefined> {
   const alone = (KUBERNETES.exec(url) ?? CFSSL.exec(url))?.[1];
   if (alone !== undefined) return Buffer.from(programFile(alone));
-  const folder = PLACE.exec(url)?.[2];
+  const [, version = "", folder] = PLACE.exec(url) ?? [];
   if (folder === undefined) return undefined;
   const at = Math.floor(Date.now() / 1000);
   const archive = writeTar(async (add) => {
     await add({ path: `${folder}/`, kind: "folder", mode: 0o755, size: 0, target: "", at });
     const file = (name: string, text: string, mode: number): Promise<void> =>
       add({ path: `${folder}/${name}`, kind: "file", mode, size: Buffer.byteLength(text), target: "", at }, Buffer.from(text));
-    for (const program of ["etcd", "etcdctl", "etcdutl"]) await file(program, programFile(program), 0o755);
+    for (const program of ["etcd", "etcdctl", "etcdutl"]) await file(program, programFile(program, isEtcdMinor(minorOf(version)) ? version : undefined), 0o755);
     await file("README.md", README, 0o644);
   });
   return gzipSync(await buffer(archive));
 }
 
-/** A program of the lab as a file of a host: it calls the one that every host has. */
-export function programFile(program: string): string {
-  return `#!/bin/sh\n# ${program} of this lab: the same program as dist/bin/${program}\n/usr/bin/${program} "$@"\n`;
+/** A program of the lab as a file of a host: it calls the one that every host has. @param version of etcd that it is; absent: the lab's */
+export function programFile(program: string, version?: string): string {
+  const named = version === undefined ? "" : `${VERSION_VARIABLE}=${version} `;
+  return `#!/bin/sh\n# ${program} of this lab: the same program as dist/bin/${program}\n${named}/usr/bin/${program} "$@"\n`;
 }

@@ -16,9 +16,16 @@ const WRITE_BYTES = 1024 * 1024;
 /** Handed to the disk before the next so many come: the last sync has little left to do. */
 const SYNC_BYTES = 16 * 1024 * 1024;
 
+const EXAMPLE = `# Of the member on this host, under a name with the time in it
+etcdctl snapshot save /backup/etcd-$(date +%Y%m%d-%H%M%S).db
+
+# Of one member that asks for certificates
+etcdctl --endpoints=https://127.0.0.1:2379 --cacert=ca.crt --cert=client.crt --key=client.key snapshot save /backup/etcd.db`;
+
 const save: Command = {
   use: "save <filename>",
   short: "Stores an etcd node backend snapshot to a given file",
+  example: EXAMPLE,
   run(flags, io) {
     if (flags.args.length !== 1) throw bad("snapshot save expects one argument <filename>");
     const name = flags.args[0]!;
@@ -196,6 +203,7 @@ const restoreFlags: Command["flags"] = [
 export const snapshotCommand: Command = {
   use: "snapshot <subcommand>",
   short: "Manages etcd node snapshots",
+  example: EXAMPLE,
   commands: [
     save,
     offline("status", "Gets backend snapshot status of a given file", []),

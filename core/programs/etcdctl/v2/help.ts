@@ -1,5 +1,4 @@
 /** Help as urfave/cli lays it out. */
-import { ETCD_VERSION } from "../../version.ts";
 import type { V2Command } from "./command.ts";
 import type { V2Flag } from "./flags.ts";
 
@@ -18,10 +17,10 @@ function flagRow({ names, kind, usage, placeholder = "value", default: shown }: 
 
 const commandRow = ({ name, usage }: V2Command): [string, string] => [name, usage];
 
-export function programHelp(commands: readonly V2Command[], flags: readonly V2Flag[]): string {
+export function programHelp(commands: readonly V2Command[], flags: readonly V2Flag[], version: string): string {
   return (
     `NAME:\n   etcdctl - A simple command line client for etcd.\n\nUSAGE:\n   etcdctl [global options] command [command options] [arguments...]\n\n` +
-    `VERSION:\n   ${ETCD_VERSION}\n\nCOMMANDS:\n${table([...commands.map(commandRow), helpRow])}\n` +
+    `VERSION:\n   ${version}\n\nCOMMANDS:\n${table([...commands.map(commandRow), helpRow])}\n` +
     `GLOBAL OPTIONS:\n${table([...flags, { names: ["version", "v"], kind: "bool", usage: "print the version" } as V2Flag].map(flagRow))}`
   );
 }

@@ -4,7 +4,7 @@ import { TlsError, noTls, readTlsFile } from "../../../ground/tls/tls-info.ts";
 import { parseDuration } from "../../go/duration.ts";
 import { askPassword } from "../../password-prompt.ts";
 import type { Program, ProgramIo } from "../../program.ts";
-import { ETCD_VERSION } from "../../version.ts";
+import { versionIn } from "../../../ground/platform/etcd-versions.ts";
 import { authCommands } from "./auth.ts";
 import { backupCommand } from "./backup.ts";
 import { failure, type V2Command, type V2Context, V2Exit } from "./command.ts";
@@ -188,19 +188,19 @@ export const etcdctlV2: Program = async (io) => {
     for (const name of ["timeout", "total-timeout"]) if (global.values.has(name)) checkDuration(name, global.values.get(name)!);
   } catch (error) {
     if (!(error instanceof V2FlagError)) throw error;
-    io.stdout.write(`Incorrect Usage. ${error.message}\n\n${programHelp(commands, globals)}`);
+    io.stdout.write(`Incorrect Usage. ${error.message}\n\n${programHelp(commands, globals, versionIn(io.env))}`);
     io.stderr.write(`${error.message}\n`);
     return 1;
   }
   const [name, ...rest] = global.args;
   if (isOn(global, "version")) {
-    io.stdout.write(`etcdctl version: ${ETCD_VERSION}\nAPI version: 2\n`);
+    io.stdout.write(`etcdctl version: ${versionIn(io.env)}\nAPI version: 2\n`);
     return 0;
   }
   const isHelp = name === "help" || name === "h";
   const wanted = isHelp ? rest[0] : name;
   if (wanted === undefined || isOn(global, "help")) {
-    io.stdout.write(programHelp(commands, globals));
+    io.stdout.write(programHelp(commands, globals, versionIn(io.env)));
     return 0;
   }
   const command = commands.find((one) => one.name === wanted);

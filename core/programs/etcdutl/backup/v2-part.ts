@@ -27,6 +27,7 @@ export async function keepV2Part(backend: Backend, unapplied: readonly Entry[]):
   const store = await openStore({ backend, clock: nodeClock, leases: lessor });
   try {
     const applier = createApplier({
+      since37: false,
       store,
       lessor,
       cluster: new Cluster({ clusterId: 0n, localId: 0n, maxLearners: Number.POSITIVE_INFINITY }, backend),

@@ -1,0 +1,85 @@
+/** Our etcdctl and etcdutl beside those of the newest 3.7: what they print of a member, and the help of every command. */
+import { execFile } from "node:child_process";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { etcdctl } from "../../../core/programs/etcdctl/index.ts";
+import { etcdutl } from "../../../core/programs/etcdutl/index.ts";
+import { ALIKE, masked, ours, theirs } from "../etcdctl-lines.ts";
+import { ClusterProcesses } from "../harness/cluster-processes.ts";
+import { type ProgramOutcome, runProgram } from "../program-run.ts";
+import { isBuilt, needsRelease, newestOf } from "./releases.ts";
+
+const release = newestOf("3.7");
+
+const OF_TODAY = [
+  "endpoint status -w fields",
+  "endpoint status -w json",
+  "endpoint status -w table",
+  "endpoint hashkv -w json",
+  "get a -w json --hex",
+  "get a --keys-only -w json",
+  "member list -w json --hex",
+  "member list -w fields",
+  "auth status",
+  "downgrade validate 3.6",
+  "downgrade validate 3.5",
+  "version",
+];
+
+/** Tables keep the lines that they had in every release of ours: their cells are compared. */
+function cells(outcome: ProgramOutcome): ProgramOutcome {
+  const rows = Buffer.from(outcome.stdout, "latin1").toString().replaceAll("│", "|").split("\n");
+  const stdout = rows.filter((row) => !/^(?:[┌├└]─|\+-)/.test(row)).join("\n");
+  // how full a database's pages are depends on when it was committed
+  return masked({ ...outcome, stdout: stdout.replace(/(?<="(?:leader|dbSize\w*)" ?: ?)\d+|\d+ kB|\d+%/gi, "N") });
+}
+
+/** Titles, commands, and flags with their types and defaults: the words about them are ours. */
+function layout({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome {
+  const bones = (text: string): string =>
+    text
+      .replace(/^(?!Usage:|Error:|Unknown help)[^]*?\n\n(?=Usage:)/, "")
+      .replace(/^Examples:\n(?: {2}.*\n)*\n/m, "")
+      .replace(/^( +(?:-\w, )?--\S+(?: \S+)?) {2,}.*?( \(default .*\))?$/gm, "$1$2")
+      .replace(/^( {2}(?!etcd)[a-z-]+) .*?(\. Use .*)?$/gm, "$1$2");
+  return { code, stdout: bones(stdout), stderr: bones(stderr) };
+}
+
+const real = (program: string, argv: readonly string[]): Promise<ProgramOutcome> =>
+  new Promise((resolve) => execFile(program, argv, { env: {} }, (error, stdout, stderr) => resolve({ code: Number(error?.code ?? 0), stdout, stderr })));
+
+describe.skipIf(!isBuilt(release))(`the tools beside those of etcd ${release.version} (${needsRelease(release)})`, () => {
+  const clusters: ClusterProcesses[] = [];
+  beforeAll(async () => {
+    for (const kind of [release.etcd, false]) {
+      clusters.push(await ClusterProcesses.create());
+      await clusters.at(-1)!.startNew([kind], ["--bcrypt-cost=4", "--heartbeat-interval=20", "--election-timeout=100"]);
+      await clusters.at(-1)!.members[0]!.said(/"new-storage-version":"3\.7\.0"/);
+    }
+  });
+  afterAll(() => Promise.all(clusters.map((cluster) => cluster.end())));
+
+  it.each(Object.entries({ ...ALIKE, "what came after 3.4": OF_TODAY }))("each with a member of its own kind: %s", async (_title, lines) => {
+    const [realUrl, ourUrl] = clusters.map(({ endpoints }) => endpoints[0]!);
+    for (const line of lines) {
+      const [mine, judge] = await Promise.all([ours(ourUrl!, line, release.version), theirs(realUrl!, line, release.etcdctl)]);
+      expect.soft({ line, ...cells(mine) }).toEqual({ line, ...cells(judge) });
+    }
+  });
+
+  it.each([
+    ["etcdctl", etcdctl, release.etcdctl, ["options", "get --bogus", "help bogus", "bogus", "lease", "completion"]],
+    ["etcdutl", etcdutl, release.etcdutl, ["defrag", "bogus", "version"]],
+  ])("%s has the same commands and flags, laid out alike", async (_name, program, path, others) => {
+    const compare = async (argv: readonly string[]): Promise<string> => {
+      const judge = await real(path, argv);
+      expect.soft({ argv, ...layout(await runProgram(program, argv)) }).toEqual({ argv, ...layout(judge) });
+      return judge.stdout;
+    };
+    const walk = async (way: readonly string[]): Promise<void> => {
+      const lists = (await compare([...way, "--help"])).matchAll(/^.* [cC]ommands:?\n((?: {2}.*\n)+)/gm);
+      for (const [, list] of lists) for (const [name] of list!.matchAll(/(?<=^ {2})\S+/gm)) await walk([...way, name]);
+    };
+    await walk([]);
+    for (const line of others) await compare(line.split(" "));
+  });
+});
