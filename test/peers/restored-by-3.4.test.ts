@@ -25,6 +25,7 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`restored by etcdctl 3.4 (${n
 
   beforeEach(async () => {
     source = await ClusterProcesses.create();
+    source.compatibleWith = "3.6";
     target = await ClusterProcesses.create();
     snapshot = join(source.folder, "snapshot.db");
   });

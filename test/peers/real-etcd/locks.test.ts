@@ -10,11 +10,12 @@ import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import type { MemberProcess } from "../harness/member-process.ts";
 import { missingFrom } from "../harness/writer.ts";
 import { runProgram } from "../program-run.ts";
-import { isBuilt, needsRelease, newestOf } from "./releases.ts";
+import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
 
 vi.setConfig({ testTimeout: 60_000 });
 
-const release = newestOf("3.7");
+/** Its tools wait for ever, and say so. */
+const release = pinnedReleases.find(({ version }) => version.startsWith("3.6."))!;
 /** A program that does not wait has written by then. */
 const A_WHILE_MS = 700;
 
@@ -45,6 +46,7 @@ describe.skipIf(!isBuilt(release))(isBuilt(release) ? `etcd ${release.version}` 
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();
+    cluster.compatibleWith = "3.6";
   });
   afterEach(() => cluster.end());
 

@@ -8,6 +8,7 @@ import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { keptHashes } from "../harness/kept-hashes.ts";
 import { MemberProcess } from "../harness/member-process.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
+import { minorOf } from "../../../core/ground/platform/etcd-versions.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
@@ -15,6 +16,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
   let cluster: ClusterProcesses;
   beforeEach(async () => {
     cluster = await ClusterProcesses.create();
+    cluster.compatibleWith = minorOf(release.version);
   });
   afterEach(() => cluster.end());
 
