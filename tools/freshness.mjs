@@ -21,6 +21,7 @@ function fingerprint() {
   const visit = (folder) => {
     for (const entry of readdirSync(project + folder, { withFileTypes: true })) {
       const name = `${folder}/${entry.name}`;
+      if (entry.name === "node_modules") continue;
       if (entry.isDirectory()) visit(name);
       else if (!name.endsWith(".test.ts")) note(name);
     }

@@ -1,17 +1,28 @@
-/** npm's `prepare`: builds what the package holds, for `npm pack` and for an install from git. A working copy's own `npm ci` builds nothing. */
-import { execFileSync } from "node:child_process";
+/**
+ * npm's `prepare`. For `npm pack` and an install from git it builds what the package holds. For a working copy's own `npm ci` it builds nothing, and
+ * installs what only tests and installers need: npm fetches all of the project's own list before it builds from git, and this is two thirds of all.
+ */
+import { execFile, execFileSync } from "node:child_process";
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from "node:fs";
 import { join, relative } from "node:path";
+import { promisify } from "node:util";
 import { isFresh, manifest, project } from "./freshness.mjs";
+
+/** Folders with a package.json of their own. */
+const APART = ["test", "tools/installers"];
 
 const { env } = process;
 const isHere = (path) => existsSync(path) && relative(realpathSync(path), project) === "";
 const isGlobal = env.npm_config_global === "true";
 /** Of a clone from git npm first installs the dependencies, and calls this once more when it packs the clone. */
-const setsUp = env._PACOTE_NO_PREPARE_ !== undefined || (["ci", "install"].includes(env.npm_command) && !isGlobal && isHere(env.npm_config_local_prefix));
+const setsUpClone = env._PACOTE_NO_PREPARE_ !== undefined;
+const setsUpWorkingCopy = ["ci", "install"].includes(env.npm_command) && !isGlobal && isHere(env.npm_config_local_prefix);
 
 /** Standard output is npm's: scripts read the name of the packed file from it. */
 const node = (...args) => execFileSync(process.execPath, args, { cwd: project, stdio: ["ignore", 2, 2] });
+
+/** The options of the npm that called are in the environment: these take back what does not fit. */
+const cleanInstall = (folder) => [env.npm_execpath, "ci", "--ignore-scripts", "--include=dev", "--no-global", "--no-dry-run", "--prefix", folder];
 
 /**
  * With -g that first install is global too, by a fault of npm's: it brings no build tools, and links the clone where the package is
@@ -24,10 +35,10 @@ function unlinkClone() {
   mkdirSync(place);
 }
 
-if (!setsUp && !isFresh()) {
+if (setsUpClone) process.exit(0);
+if (setsUpWorkingCopy) await Promise.all(APART.map((folder) => promisify(execFile)(process.execPath, cleanInstall(join(project, folder)))));
+else if (!isFresh()) {
   if (isGlobal && project.includes("git-clone")) unlinkClone();
-  // the options of the npm that called are in the environment
-  if (!existsSync(join(project, "node_modules/esbuild")))
-    node(env.npm_execpath, "ci", "--ignore-scripts", "--include=dev", "--no-global", "--no-dry-run", "--prefix", project);
+  if (!existsSync(join(project, "node_modules/esbuild"))) node(...cleanInstall(project));
   node("tools/build.mjs", "--only", "bin,window", "--without-caches");
 }

@@ -48,7 +48,8 @@ if (env.TMPDIR === undefined && existsSync(MEMORY)) {
 
 /** The script of a package's program, for node: what lies in node_modules/.bin cannot be started on Windows without a shell. */
 function bin(name, from = name) {
-  const folder = join(project, "node_modules", from);
+  const folder = [project, join(project, "test")].map((above) => join(above, "node_modules", from)).find(existsSync);
+  if (folder === undefined) throw new Error(`${from} is not installed: npm ci does that, unless it is told to ignore scripts`);
   const { bin } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
   return join(folder, typeof bin === "string" ? bin : bin[name]);
 }
@@ -115,7 +116,11 @@ const staticChecks = [
   ["codecs are as their schemas generate them", process.execPath, ["tools/protogen/generate.mjs", "--check"]],
   ["written as the formatter writes", process.execPath, [bin("oxfmt"), "--check"]],
   ["types and lint", process.execPath, [bin("oxlint"), "--type-aware", "--type-check", "."]],
-  ["lint of the window", process.execPath, [bin("eslint"), "--max-warnings", "0", "renderer/**/*.svelte", "renderer/**/*.svelte.ts"]],
+  [
+    "lint of the window",
+    process.execPath,
+    [bin("eslint"), "--config", "test/eslint.config.js", "--max-warnings", "0", "renderer/**/*.svelte", "renderer/**/*.svelte.ts"],
+  ],
   ["types of the window", process.execPath, [bin("svelte-check"), "--tsconfig", "renderer/tsconfig.json", "--fail-on-warnings"]],
   [
     "import directions",

@@ -1,12 +1,11 @@
 /** The package's API for tests of other people's programs: a lab without a window. */
 import { rmSync } from "node:fs";
 import { nodeClock } from "../ground/platform/node/clock.ts";
-import { createLab, spawnNodeMember } from "../lab/index.ts";
+import { createLab, PLAIN_SHAPE, spawnNodeMember } from "../lab/index.ts";
 import { etcdProgram } from "../programs/quorum-lab/folders.ts";
 import type { StartCluster } from "./contract.ts";
 import { clusterFolder } from "./cluster-folder.ts";
 import { LabCluster } from "./lab-cluster.ts";
-import { PLAIN_SHAPE } from "../lab/contract/labs.ts";
 
 export const startCluster: StartCluster = async ({ members = 3, tls = false, kubernetes = false, compatibleWith: etcd = PLAIN_SHAPE.etcd } = {}) => {
   const folder = clusterFolder();

@@ -21,9 +21,9 @@ const KNOWN = [
 const lowestMajor = (range: string): number => Math.min(...range.split("||").map((one) => Number(/\d+/.exec(one)?.[0] ?? 0)));
 
 it("only known packages ask for a later Node than the project does", () => {
-  const { packages } = JSON.parse(readFileSync("package-lock.json", "utf8")) as Lock;
-  const ours = lowestMajor(packages[""]!.engines!.node!);
-  const later = Object.entries(packages).filter(([, { engines }]) => lowestMajor(engines?.node ?? "*") > ours);
+  const locks = [".", "test", "tools/installers"].map((folder) => JSON.parse(readFileSync(`${folder}/package-lock.json`, "utf8")) as Lock);
+  const ours = lowestMajor(locks[0]!.packages[""]!.engines!.node!);
+  const later = locks.flatMap(({ packages }) => Object.entries(packages)).filter(([, { engines }]) => lowestMajor(engines?.node ?? "*") > ours);
   expect(later.map(([path]) => path.replace("node_modules/", "")).sort()).toEqual(KNOWN.toSorted());
 });
 

@@ -30,7 +30,7 @@ export const WHAT_ELECTRON_NEEDS =
 /** Packs the app into `folder` as electron-builder does for people. @returns its program */
 export function packed(folder: string): string {
   const env = { ...process.env, ELECTRON_OVERRIDE_DIST_PATH: dirname(electronPath!) };
-  execFileSync(process.execPath, ["tools/installers.mjs", "dir", "--out", folder], { env, stdio: "pipe" });
+  execFileSync(process.execPath, ["tools/installers/make.mjs", "dir", "--out", folder], { env, stdio: "pipe" });
   return join(folder, "linux-unpacked", "quorum-lab-app");
 }
 

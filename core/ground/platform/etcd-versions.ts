@@ -17,7 +17,7 @@ export const VERSION_VARIABLE = "QUORUM_LAB_ETCD_VERSION";
 export const isEtcdMinor = (text: unknown): text is EtcdMinor => ETCD_MINORS.some((minor) => minor === text);
 
 /** Whether the programs can be this release, such as "3.6.5". */
-export const canBe = (version: string): boolean => /^3\.[567]\.\d+$/.test(version);
+const canBe = (version: string): boolean => /^3\.[567]\.\d+$/.test(version);
 
 export function versionIn(env: Readonly<Record<string, string | undefined>>): string {
   const named = env[VERSION_VARIABLE] ?? "";

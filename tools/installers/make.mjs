@@ -7,8 +7,8 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { build, Platform } from "electron-builder";
-import { manifest, project } from "./freshness.mjs";
-import { makeDeb } from "./installers/deb.mjs";
+import { manifest, project } from "../freshness.mjs";
+import { makeDeb } from "./deb.mjs";
 
 const KINDS = { linux: ["deb", "tar.gz", "AppImage"], darwin: ["dmg"], win32: ["nsis"] }[process.platform];
 
