@@ -3,7 +3,7 @@
  * starts, so that a port in use is told at once, and answer 503 until the member can: a peer that asks meanwhile goes on to
  * the next one instead of waiting.
  */
-import { type IncomingMessage, type Server, type ServerResponse, createServer } from "node:http";
+import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import { rmSync } from "node:fs";
 import { type ListenOptions, type Server as NetServer, type Socket, createServer as createNetServer } from "node:net";
 import type { TLSSocket } from "node:tls";
@@ -14,6 +14,7 @@ import { rejectionLine } from "../../ground/tls/rejection-fields.ts";
 import { TlsGate, mustHavePair } from "../../ground/tls/tls-gate.ts";
 import { type TlsInfo, isEmpty } from "../../ground/tls/tls-info.ts";
 import { type Log, silentLog } from "./log.ts";
+import { handedServer } from "../../ground/platform/node/handed-server.ts";
 
 type PeerHandler = (request: IncomingMessage, response: ServerResponse) => void;
 
@@ -40,7 +41,7 @@ export class PeerPort {
   private readonly sockets = new Set<Socket>();
 
   constructor() {
-    this.http = createServer({ keepAliveTimeout: 10_000, requestTimeout: 0, headersTimeout: 10_000 }, (request, response) => {
+    this.http = handedServer({ keepAliveTimeout: 10_000 }, (request, response) => {
       const refusal = this.visitors === undefined ? undefined : refusalOf(request.headers, this.visitors, (request.socket as Partial<TLSSocket>).encrypted);
       if (refusal === undefined) this.handler(request, response);
       else response.writeHead(403, { "content-type": "text/plain; charset=utf-8", connection: "close" }).end(`${refusal}\n`);

@@ -2,12 +2,13 @@
  * HTTP/1.1 on a client port: CORS, the Host whitelist, and routes by exact path or by prefix
  * (etcd server/embed/serve.go, accessController). Sockets come from `client-port.ts`.
  */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { verifiedCommonName } from "../../../ground/tls/tls-gate.ts";
 import { refusalOf, type VisitorRules } from "../../../ground/platform/web-visitors.ts";
 import { errorText, type HttpHandler, type Upgrade } from "./reply.ts";
+import { handedServer } from "../../../ground/platform/node/handed-server.ts";
 
 export interface Http1Options {
   /** allowed origins; "*" or none: any; absent: nothing is said of origins, and OPTIONS is a method like others */
@@ -24,8 +25,6 @@ export interface Http1Options {
   readonly refusesCommonNames?: () => boolean;
 }
 
-/** Longest wait for a request's headers, ms; etcd's ReadHeaderTimeout. */
-const HEADERS_TIMEOUT_MS = 300_000;
 /** Go's DefaultMaxHeaderBytes. */
 const HEADER_BYTES_MAX = 1024 * 1024;
 
@@ -48,21 +47,19 @@ export class Http1Server {
   }
 
   private newServer(): Server {
-    const server = createServer(
-      { maxHeaderSize: HEADER_BYTES_MAX, headersTimeout: HEADERS_TIMEOUT_MS, requestTimeout: 0, keepAliveTimeout: 0 },
-      (request, response) => {
-        this.begun(response);
-        if (this.draining) response.setHeader("Connection", "close");
-        this.serve(request, response).catch((error: unknown) => {
-          this.options.onDefect(error, request.url ?? "");
-          if (response.headersSent) response.destroy();
-          else errorText(response, 500, "Internal Server Error");
-        });
-      },
-    );
+    const server = handedServer({ maxHeaderSize: HEADER_BYTES_MAX, keepAliveTimeout: 0 }, (request, response) => {
+      this.begun(response);
+      if (this.draining) response.setHeader("Connection", "close");
+      this.serve(request, response).catch((error: unknown) => {
+        this.options.onDefect(error, request.url ?? "");
+        if (response.headersSent) response.destroy();
+        else errorText(response, 500, "Internal Server Error");
+      });
+    });
     server.on("clientError", (error: NodeJS.ErrnoException, socket) => {
       const status = error.code === "HPE_HEADER_OVERFLOW" ? "431 Request Header Fields Too Large" : "400 Bad Request";
-      if (socket.writable) socket.end(`HTTP/1.1 ${status}\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n${status}`);
+      if (socket.writable && error.code !== "ERR_HTTP_REQUEST_TIMEOUT")
+        socket.end(`HTTP/1.1 ${status}\r\nContent-Type: text/plain; charset=utf-8\r\nConnection: close\r\n\r\n${status}`);
       else socket.destroy();
     });
     return server;
