@@ -80,7 +80,9 @@ export class TestAuthority {
   revoke(...pairs: readonly Pair[]): string {
     const path = (ending: string): string => join(this.folder, `${this.name}-revoked.${ending}`);
     writeFileSync(path("index"), "");
-    writeFileSync(path("cnf"), `[ca]\ndefault_ca=d\n[d]\ndatabase=${path("index")}\ndefault_md=sha256\ndefault_crl_days=1\n`);
+    // with a number it is of version 2, the only one that Go reads
+    writeFileSync(path("number"), "01\n");
+    writeFileSync(path("cnf"), `[ca]\ndefault_ca=d\n[d]\ndatabase=${path("index")}\ncrlnumber=${path("number")}\ndefault_md=sha256\ndefault_crl_days=1\n`);
     const ca = ["ca", "-config", path("cnf"), "-cert", this.caFile, "-keyfile", this.caKeyFile];
     for (const { certFile } of pairs) this.openssl(...ca, "-revoke", certFile);
     this.openssl(...ca, "-gencrl", "-out", path("pem"));
