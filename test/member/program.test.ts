@@ -35,7 +35,7 @@ describe("the program etcd", () => {
   it("prints version and help and exits with 0", async () => {
     const version = await run(["--version"]);
     expect(version).toMatchObject({ code: 0, stderr: "" });
-    expect(version.stdout).toMatch(/^etcd Version: 3\.6\.\d+\nGit SHA: .+\nGo Version: .+\nGo OS\/Arch: .+\/.+\n$/);
+    expect(version.stdout).toMatch(/^etcd Version: 3\.7\.\d+\nGit SHA: .+\nGo Version: .+\nGo OS\/Arch: .+\/.+\n$/);
     const help = await run(["-h"]);
     expect(help.code).toBe(0);
     expect(help.stdout).toContain("--initial-cluster-state 'new'");

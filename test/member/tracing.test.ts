@@ -132,7 +132,7 @@ describe("distributed tracing", () => {
     expect(spans().filter(({ name }) => name === "etcdserverpb.KV/Range")).toEqual([]);
     const { resource, scopeSpans } = exported[0]!.resourceSpans[0]!;
     expect(plain(resource.attributes)).toEqual({ "service.name": "lab", "service.instance.id": "one" });
-    expect(scopeSpans[0]!.scope.version).toMatch(/^3\.6\./);
+    expect(scopeSpans[0]!.scope.version).toMatch(/^3\.7\./);
   });
 
   it("with a full share all calls are told of, and a collector that is away does no harm", async () => {

@@ -1,5 +1,6 @@
 /** Where hosts have most ports and links, and where the clients are other people's. */
 import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { OpenLab } from "./open-lab.ts";
 import { lacks, Laptop, systems } from "./systems.ts";
@@ -37,7 +38,7 @@ describe.skipIf(lacks !== "").each(systems)("on $name", ({ platform }) => {
       console.log(await (await fetch(members[0].clientURLs[0] + "/health")).text());
       await cluster.stop();
     })`;
-    const { out, err } = await laptop.node("-e", script, createRequire(import.meta.url).resolve("quorum-lab")).finished;
+    const { out, err } = await laptop.node("-e", script, createRequire(resolve("package.json")).resolve("quorum-lab")).finished;
     expect(out, err).toContain('"health":"true"');
   });
 });
