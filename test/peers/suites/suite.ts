@@ -1,0 +1,78 @@
+/** The suites of etcd 3.7's published test module, pinned by go.mod here: each is built once for a user, and run against programs in a folder. */
+import { execFile, spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { chmodSync, cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import type { Verdict } from "../e2e-suite.ts";
+import { cache, newestOf } from "../real-etcd/releases.ts";
+
+export const SUITES = ["common", "e2e", "robustness"] as const;
+export type SuiteName = (typeof SUITES)[number];
+
+const MODULE = "go.etcd.io/etcd/tests/v3";
+const here = fileURLToPath(new URL("./", import.meta.url));
+const run = promisify(execFile);
+const go = async (...args: string[]): Promise<string> => (await run("go", args, { cwd: here, env: { ...process.env, CGO_ENABLED: "0" } })).stdout;
+
+/** The suites' ports are fixed: with a network of its own for each test, several run at a time. */
+const OWN_NETWORK = ["unshare", "--map-root-user", "--net", "--pid", "--fork", "--mount-proc", "sh", "-c", 'ip link set lo up && "$@"', "sh"] as const;
+export const runsSideBySide = spawnSync(OWN_NETWORK[0], [...OWN_NETWORK.slice(1), "true"]).status === 0;
+
+export interface Result {
+  readonly verdict: Verdict;
+  /** all that it printed */
+  readonly output: string;
+}
+
+async function built(name: SuiteName): Promise<string> {
+  const pins = createHash("sha256").update(readFileSync(join(here, "go.sum")));
+  const program = join(cache, `${name}-${pins.digest("hex").slice(0, 8)}`);
+  if (existsSync(program)) return program;
+  const unfinished = `${program}.${process.pid}`;
+  await go("test", "-c", "-trimpath", "-vet=off", "-ldflags=-s -w", "-tags=e2e", "-o", unfinished, `${MODULE}/${name}`);
+  renameSync(unfinished, program);
+  return program;
+}
+
+export class Suite {
+  private constructor(
+    private readonly program: string,
+    private readonly folder: string,
+    private readonly cwd: string,
+  ) {}
+
+  /** Lays out what its tests expect around them, as in etcd's repository. @param programs folder with etcd, etcdctl and etcdutl */
+  static async open(name: SuiteName, programs: string): Promise<Suite> {
+    const program = await built(name);
+    const source = (JSON.parse(await go("mod", "download", "-json", MODULE)) as { readonly Dir: string }).Dir;
+    const folder = mkdtempSync(join(tmpdir(), "etcd-suite-"));
+    const tests = join(folder, "tests");
+    cpSync(join(source, "fixtures"), join(tests, "fixtures"), { recursive: true });
+    // Go keeps its modules read-only
+    for (const path of ["", ...readdirSync(join(tests, "fixtures"))]) chmodSync(join(tests, "fixtures", path), 0o700);
+    for (const path of [join(folder, "bin"), join(tests, name)]) mkdirSync(path);
+    for (const one of ["etcd", "etcdctl", "etcdutl"]) symlinkSync(join(programs, one), join(folder, "bin", one));
+    symlinkSync(newestOf("3.6").etcd, join(folder, "bin", "etcd-last-release"));
+    return new Suite(program, folder, join(tests, name));
+  }
+
+  async names(): Promise<readonly string[]> {
+    const { stdout } = await run(this.program, ["-test.list", "^Test"], { cwd: this.cwd });
+    return stdout.split("\n").filter((line) => line.startsWith("Test"));
+  }
+
+  /** One test in a process of its own, since a panic of the suite ends all that would follow. */
+  async run(test: string, timeoutSeconds: number): Promise<Result> {
+    const [command, ...args] = [...(runsSideBySide ? OWN_NETWORK : []), this.program, "-test.v", `-test.timeout=${timeoutSeconds}s`, `-test.run=^${test}$`];
+    const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined, EXPECT_DEBUG: "true", RESULTS_DIR: join(this.folder, "results") };
+    const { stdout, stderr } = await run(command, args, { cwd: this.cwd, env, maxBuffer: 1 << 28 }).catch((error: { stdout: string; stderr: string }) => error);
+    return { verdict: (new RegExp(`^--- (PASS|FAIL|SKIP): ${test} `, "m").exec(stdout)?.[1] ?? "FAIL") as Verdict, output: stdout + stderr };
+  }
+
+  close(): void {
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+}
