@@ -38,6 +38,13 @@ export const ALIKE: Readonly<Record<string, readonly Line[]>> = {
     "get a b --prefix",
     "get a --order x",
     "get a --sort-by x",
+    "put sorted/1 b",
+    "put sorted/2 c",
+    "put sorted/3 a",
+    // without an order the limit comes first
+    "get sorted/ --prefix --sort-by VALUE --limit 1",
+    "get sorted/ --prefix --sort-by VALUE --limit 1 --order ASCEND",
+    "del sorted/ --prefix",
     "get a --print-value-only",
     "get a --print-value-only -w json",
     "get a --rev 10000",

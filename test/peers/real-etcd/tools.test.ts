@@ -19,6 +19,8 @@ const OF_TODAY = [
   "get a --keys-only -w json",
   "member list -w json --hex",
   "member list -w fields",
+  "put z 0",
+  "get a --from-key --sort-by VALUE --stream",
   "auth status",
   "downgrade validate 3.6",
   "downgrade validate 3.5",

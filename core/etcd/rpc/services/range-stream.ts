@@ -31,10 +31,10 @@ export function addRangeStream(builder: ServiceBuilder, chunkBytes: number): voi
       throw new StatusError(Code.Unimplemented, "RangeStream does not support custom sort orders");
     if (request.minModRevision !== 0 || request.maxModRevision !== 0 || request.minCreateRevision !== 0 || request.maxCreateRevision !== 0)
       throw new StatusError(Code.Unimplemented, "RangeStream does not support revision filters");
-    if (request.countOnly) {
-      const { header, count } = await server.kv.range(request, context);
-      await send({ rangeResponse: fillHeader(server, RangeResponse.create({ header, count })) });
-    } else await inChunks(server, request, context, chunkBytes, send);
+    // a target without an order passes, and ascends: that can be sorted only as a whole
+    if (request.countOnly || request.sortTarget !== RangeRequest_SortTarget.KEY)
+      await send({ rangeResponse: fillHeader(server, await server.kv.range(request, context)) });
+    else await inChunks(server, request, context, chunkBytes, send);
   });
 }
 
@@ -51,7 +51,7 @@ async function inChunks(
   let sent = 0;
   let header: RangeResponse["header"];
   for (;;) {
-    const chunk = await server.kv.range({ ...request, sortTarget: RangeRequest_SortTarget.KEY, key, revision, serializable, limit }, context);
+    const chunk = await server.kv.range({ ...request, key, revision, serializable, limit }, context);
     // the first chunk decides which revision all are of; the rest is read here, from the past
     header ??= chunk.header;
     if (revision <= 0) revision = chunk.header!.revision;

@@ -56,8 +56,6 @@ function sortOf(flags: FlagSet): { sortOrder: number; sortTarget: number } {
   else if (order !== "") throw new ExitError(Exit.BadFeature, `bad sort order ${flags.string("order")}`);
   const sortTarget = by === "" ? 0 : TARGETS[by];
   if (sortTarget === undefined) throw new ExitError(Exit.BadFeature, `bad sort target ${flags.string("sort-by")}`);
-  // with a target but no order the values ascend
-  if (by !== "" && order === "") sortOrder = pb.RangeRequest_SortOrder.ASCEND;
   return { sortOrder, sortTarget };
 }
 
