@@ -3,13 +3,13 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
-import type { Bug } from "./bugs/bug.ts";
+import type { Bug, OutsideBug } from "./bugs/bug.ts";
 
 /** folder of the project, where players run */
 export const project = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The source with the fault in it. @throws Error when the lines that it changes are no longer there */
-function withBug(path: string, source: string, { name, edits }: Bug): string {
+export function withBug(path: string, source: string, { name, edits }: Bug | OutsideBug): string {
   return edits
     .filter(({ file }) => path.endsWith(`/${file}`))
     .reduce((text, { file, from, to }) => {
@@ -19,7 +19,7 @@ function withBug(path: string, source: string, { name, edits }: Bug): string {
 }
 
 /** @throws Error when a line that the fault changes is no longer there */
-export function checkBug(bug: Bug): void {
+export function checkBug(bug: Bug | OutsideBug): void {
   for (const { file } of bug.edits) withBug(join(project, file), readFileSync(join(project, file), "utf8"), bug);
 }
 

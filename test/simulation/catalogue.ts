@@ -1,7 +1,7 @@
 /** The scenes and bugs that there are: each is one file of its folder. */
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import type { Bug } from "./bugs/bug.ts";
+import type { Bug, OutsideBug } from "./bugs/bug.ts";
 
 const filesOf = (folder: string, without: string): string[] =>
   readdirSync(fileURLToPath(new URL(folder, import.meta.url)))
@@ -12,8 +12,8 @@ const filesOf = (folder: string, without: string): string[] =>
 export const sceneNames: readonly string[] = filesOf("scenes", "scene.ts");
 export const bugNames: readonly string[] = filesOf("bugs", "bug.ts");
 
-export async function bugNamed(name: string): Promise<Bug> {
-  const { bug } = (await import(`./bugs/${name}.ts`)) as { readonly bug: Omit<Bug, "name"> };
+export async function bugNamed(name: string): Promise<Bug | OutsideBug> {
+  const { bug } = (await import(`./bugs/${name}.ts`)) as { readonly bug: Omit<Bug, "name"> | Omit<OutsideBug, "name"> };
   return { name, ...bug };
 }
 

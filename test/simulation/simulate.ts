@@ -9,6 +9,7 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { bugNamed, bugNames, sceneNames, sceneOf } from "./catalogue.ts";
 import { onceFailed } from "./once-failed.ts";
+import { testThatFinds } from "./outside.ts";
 import type { Outcome } from "./play.ts";
 import { runSeeds } from "./runner.ts";
 
@@ -44,6 +45,11 @@ const from = wholeNumber("from", values.from);
 const end = values.within === undefined ? Infinity : performance.now() + 1000 * wholeNumber("within", values.within);
 if (values.record !== undefined && seeds !== 1) refuse("--record wants --seeds 1");
 const bug = values.bug === undefined ? undefined : await bugNamed(known("bug", values.bug, bugNames));
+if (bug !== undefined && "test" in bug) {
+  const failing = testThatFinds(bug);
+  console.log(failing === undefined ? `no test of ${bug.test} fails` : `FAIL ${bug.test}: ${failing}`);
+  process.exit(failing === undefined ? 0 : 1);
+}
 const scene = values.scene === undefined ? bug?.scene : known("scene", values.scene, sceneNames);
 
 function* wanted(): Iterable<{ readonly scene: string; readonly seed: number }> {

@@ -1,5 +1,5 @@
-/** A fault that etcd or another implementation of raft once had, as a change of our own lines. Only the simulator is ever built with one. */
-export interface Bug {
+/** A fault that etcd or another implementation of raft once had, as a change of our own lines. Only tests are ever built with one. */
+interface Fault {
   readonly name: string;
   /** what goes wrong, in one sentence */
   readonly about: string;
@@ -12,6 +12,15 @@ export interface Bug {
     readonly from: string;
     readonly to: string;
   }[];
+}
+
+/** One that lies where nothing is simulated: in real files and ports, or between ours and real programs. */
+export interface OutsideBug extends Fault {
+  /** the file of the test that finds it */
+  readonly test: string;
+}
+
+export interface Bug extends Fault {
   /** the scene that finds it soonest */
   readonly scene: string;
   /** how many seeds it took, from 1 on, when that was last measured */

@@ -1,0 +1,14 @@
+import type { OutsideBug } from "./bug.ts";
+
+export const bug: Omit<OutsideBug, "name"> = {
+  about: "the log level has a page that asks for no credentials",
+  origin: "Quorum Lab itself",
+  edits: [
+    {
+      file: "core/etcd/rpc/http/version.ts",
+      from: '  http.route("/version", ',
+      to: '  http.route("/config/local/log", ({ response }) => void response.writeHead(204).end());\n  http.route("/version", ',
+    },
+  ],
+  test: "core/etcd/rpc/http/http.test.ts",
+};

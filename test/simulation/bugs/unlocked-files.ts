@@ -1,0 +1,14 @@
+import type { OutsideBug } from "./bug.ts";
+
+export const bug: Omit<OutsideBug, "name"> = {
+  about: "a database that a real etcd has open is written to",
+  origin: "Quorum Lab itself",
+  edits: [
+    {
+      file: "core/ground/platform/node/disk.ts",
+      from: "  const file = await lockFile(path, kind);",
+      to: '  if (path !== "") return { release: () => Promise.resolve() };\n  const file = await lockFile(path, kind);',
+    },
+  ],
+  test: "test/peers/real-etcd/locks.test.ts",
+};

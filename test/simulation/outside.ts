@@ -1,0 +1,30 @@
+/** Hunts a fault of the past that no scene can show: a copy of the project is built with it, and the test that is to find it runs there. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import type { OutsideBug } from "./bugs/bug.ts";
+import { project, withBug } from "./bundle.ts";
+
+const COPIED = ["core", "renderer", "resources", "test", "tools", "package.json", "tsconfig.json", "vitest.config.ts"];
+
+interface Report {
+  readonly testResults: readonly { readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[] }[];
+}
+
+/** @returns the name of the first test that fails; undefined: none does */
+export function testThatFinds(bug: OutsideBug): string | undefined {
+  const cwd = mkdtempSync(join(tmpdir(), "quorum-lab-bug-"));
+  try {
+    for (const name of COPIED) cpSync(join(project, name), join(cwd, name), { recursive: true, filter: (path) => basename(path) !== "node_modules" });
+    for (const name of ["node_modules", "test/node_modules"]) symlinkSync(join(project, name), join(cwd, name), "junction");
+    for (const path of new Set(bug.edits.map(({ file }) => join(cwd, file)))) writeFileSync(path, withBug(path, readFileSync(path, "utf8"), bug));
+    execFileSync(process.execPath, ["tools/build.mjs", "--only", "bin", "--without-caches"], { cwd });
+    const env = { ...process.env, OUR_ETCD: join(cwd, "dist/bin/etcd") };
+    spawnSync(process.execPath, ["node_modules/vitest/vitest.mjs", "run", bug.test, "--bail=1", "--reporter=json", "--outputFile=report.json"], { cwd, env });
+    const { testResults } = JSON.parse(readFileSync(join(cwd, "report.json"), "utf8")) as Report;
+    return testResults.flatMap(({ assertionResults }) => assertionResults).find(({ status }) => status === "failed")?.fullName;
+  } finally {
+    rmSync(cwd, { recursive: true, force: true });
+  }
+}
