@@ -23,5 +23,5 @@ export const reasons: Readonly<Record<string, string>> = {
   TestV3CurlAuthClientTLSCertAuth: noErrorField,
   TestV3CurlProclaimMissiongLeaderKeyNoTLS: noErrorField,
   TestV3CurlResignMissiongLeaderKeyNoTLS: noErrorField,
-  TestCtlV3Version: "3.6 decided otherwise: the test wants 3.4.23, our programs say 3.6.14",
+  TestCtlV3Version: "3.6 decided otherwise: the test wants 3.4.23, our programs say their own version",
 };
