@@ -23,7 +23,7 @@ export const labsText = {
     ].join(", "),
   tls: "TLS",
   auth: "auth",
-  etcdOf: ({ etcd }: LabShape) => `etcd ${etcd}`,
+  oldEtcd: "etcd 3.6",
   oldFlags: "3.4 flags",
   kubernetes: "Kubernetes",
   kubeadm: "kubeadm",

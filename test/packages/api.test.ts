@@ -70,6 +70,11 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
     await expect.poll(() => client!.get("a")).toBeNull();
   });
 
+  it("is etcd 3.6 where that is asked for", async () => {
+    const { endpoints } = await start({ members: 1, compatibleWith: "3.6" });
+    expect(await (await fetch(`${endpoints[0]}/version`)).json()).toMatchObject({ etcdserver: "3.6.14" });
+  });
+
   it("names a member that is not there", async () => {
     await expect((await start({ members: 1 })).kill("m2")).rejects.toThrow("no host is called m2");
   });

@@ -45,6 +45,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)("labs in Chromium
     await page.getByText("a lab has 1 to 9 hosts").waitFor();
     expect(await page.getByTestId("lab-create").isDisabled()).toBe(true);
     await page.getByTestId("lab-members").fill("1");
+    await page.getByRole("radiogroup", { name: "etcd" }).getByRole("radio", { name: "3.6" }).click();
     expect(await violations()).toEqual([]);
     await page.getByTestId("lab-create").click();
     await page.getByText("It is started, and this window shows it from now on.").waitFor();
@@ -71,6 +72,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)("labs in Chromium
     await page.getByTestId("view-cluster").click();
     await fromMenu("All labs...");
     await row("With certificates").getByText("running").waitFor();
+    await row("With certificates").getByText("etcd 3.6").waitFor();
     await row("lab").getByText("shown here").waitFor();
     expect(await violations()).toEqual([]);
   });

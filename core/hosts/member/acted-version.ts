@@ -12,8 +12,15 @@ const INSTALLED = "/usr/local/bin/";
 
 /** @param program the first word of a command line @returns undefined: its file names none */
 export function actedVersion(program: string, tree: HostFiles): string | undefined {
-  const path = tree.real(program.includes("/") ? program : INSTALLED + program);
-  const info = statSync(path, { throwIfNoEntry: false });
-  if (info?.isFile() !== true || info.size > BYTES_MAX) return undefined;
-  return new RegExp(`^\\s*${VERSION_VARIABLE}=(\\d+\\.\\d+\\.\\d+)\\b`, "m").exec(readFileSync(path, "utf8"))?.[1];
+  return new RegExp(`^\\s*${VERSION_VARIABLE}=(\\d+\\.\\d+\\.\\d+)\\b`, "m").exec(textOf(program.includes("/") ? program : INSTALLED + program, tree))?.[1];
+}
+
+function textOf(name: string, tree: HostFiles): string {
+  try {
+    const path = tree.real(name);
+    const info = statSync(path, { throwIfNoEntry: false });
+    return info?.isFile() === true && info.size <= BYTES_MAX ? readFileSync(path, "utf8") : "";
+  } catch {
+    return ""; // a link that leads in a circle, say: /usr/bin has the program all the same
+  }
 }

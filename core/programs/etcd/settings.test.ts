@@ -88,6 +88,11 @@ describe("configuration file", () => {
     expect(member).toMatchObject({ name: "m1", dataDir: "/var/lib/etcd", snapshotCount: 500, backendBatchIntervalMs: 50, strictReconfigCheck: false });
     expect(member.listenClientUrls).toEqual(["http://10.0.0.1:2379", "http://127.0.0.1:2379"]);
   });
+  it("the etcd that it is to be needs no quotes, and decides the gates", async () => {
+    expect((await read("name: m1\n")).member).toMatchObject({ version: "3.7.4", gates: { FastLeaseKeepAlive: true } });
+    expect((await read("compatible-with: 3.6\n")).member).toMatchObject({ version: "3.6.14", gates: { FastLeaseKeepAlive: false } });
+    await expect(read("compatible-with: 3.5\n")).rejects.toThrow("this program can be 3.7 or 3.6");
+  });
   it("a name is a text also where YAML 1.1 sees something else, and a quoted word is no boolean", async () => {
     expect((await read("name: no\ninitial-cluster-token: 1_0\n")).member).toMatchObject({ name: "no", initialClusterToken: "1_0" });
     await expect(read("pre-vote: 'yes'\n")).rejects.toThrow("cannot unmarshal string");

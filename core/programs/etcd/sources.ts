@@ -83,6 +83,8 @@ const goTypes: Readonly<Record<string, string>> = { bool: "bool", uint: "uint", 
 
 /** A YAML value in the form that the flag would take on a command line. Durations stand in nanoseconds there. */
 function textOf(spec: FlagSpec, value: unknown): string {
+  // nobody quotes a version
+  if (spec.kind === "minor" && typeof value === "number") return String(value);
   const list = lists.has(spec.name);
   const wanted = list ? "[]string" : (goTypes[spec.kind] ?? "string");
   const kind = Array.isArray(value) ? "array" : value === null ? "null" : typeof value === "boolean" ? "bool" : typeof value;

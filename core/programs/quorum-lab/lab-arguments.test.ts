@@ -16,7 +16,11 @@ describe("quorum-lab lab", () => {
       { verb: "create", name: "a", shape: { voters: 3, learners: 0, spare: 2, tls: false, auth: true, etcd: "3.7", flags: "3.4" } },
     ],
     ["lab create a --kubernetes", { verb: "create", name: "a", shape: { voters: 3, tls: false, flavour: "systemd", kubernetes: true } }],
-    ["lab create a --flavour kubeadm --members 1", { verb: "create", name: "a", shape: { voters: 1, tls: true, flavour: "kubeadm", kubernetes: true } }],
+    [
+      "lab create a --flavour kubeadm --members 1",
+      { verb: "create", name: "a", shape: { voters: 1, tls: true, etcd: "3.6", flavour: "kubeadm", kubernetes: true } },
+    ],
+    ["lab create a --compatible-with 3.6", { verb: "create", name: "a", shape: { etcd: "3.6" } }],
     ["lab clone a b", { verb: "clone", lab: "a", name: "b" }],
     ["lab delete a --confirm a", { verb: "delete", lab: "a", confirm: "a" }],
     ["lab save a x.tar.gz", { verb: "save", lab: "a", file: "x.tar.gz" }],
@@ -27,6 +31,7 @@ describe("quorum-lab lab", () => {
   it.each([
     ["lab make a", "lab takes one of"],
     ["lab create", "takes a name"],
+    ["lab create a --compatible-with 3.5", "--compatible-with is 3.7 or 3.6"],
     ["lab rename a", "and a new one"],
     ["lab create a --members 9 --learners 1", "1 to 9 hosts"],
     ["lab create a --template seven", "--template is one of"],

@@ -95,13 +95,14 @@ function table(labs: readonly LabEntry[]): string[] {
   );
 }
 
-function shapeWords({ voters, learners, spare, tls, auth, flags, flavour, kubernetes }: LabShape): string {
+function shapeWords({ voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes }: LabShape): string {
   const counted = (count: number, one: string): string[] => (count === 0 ? [] : [`${count} ${one}${count === 1 ? "" : "s"}`]);
   const parts = [...counted(voters, "member"), ...counted(learners, "learner"), ...counted(spare, "empty host")];
   return [
     parts.join(", "),
     ...(tls ? ["TLS"] : []),
     ...(auth ? ["auth"] : []),
+    ...(etcd === "3.6" ? ["etcd 3.6"] : []),
     ...(flags === "3.4" ? ["flags of 3.4"] : []),
     ...(flavour === "kubeadm" ? ["kubeadm"] : kubernetes ? ["Kubernetes"] : []),
   ].join(", ");

@@ -1,7 +1,7 @@
 <!-- A new lab: a template, and what is to be otherwise. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { LAB_TEMPLATES, type LabShape, type LabTemplate, nameProblem, settledShape, shapeProblem } from "../../../core/lab/contract/labs.ts";
+  import { LAB_TEMPLATES, type LabShape, type LabTemplate, nameProblem, settledShape, shapeProblem, usualEtcd } from "../../../core/lab/contract/labs.ts";
   import Segments from "../../parts/Segments.svelte";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
@@ -59,7 +59,7 @@
     <label>{t.spare}<input class="field" type="number" min="0" max="9" value={shape.spare} oninput={(event) => (shape = { ...shape, spare: amount(event) })} data-testid="lab-spare" /></label>
     <div class="over">{t.etcd}<Segments label={t.etcd} choices={[["3.7", "3.7"], ["3.6", "3.6"]] as const} value={shape.etcd} onchange={(etcd) => (shape = { ...shape, etcd })} /></div>
     <div class="over">{t.flags}<Segments label={t.flags} choices={[["3.6", t.flagsOf["3.6"]], ["3.4", t.flagsOf["3.4"]]] as const} value={shape.flags} onchange={(flags) => (shape = { ...shape, flags })} /></div>
-    <div class="over">{t.flavour}<Segments label={t.flavour} choices={[["systemd", t.flavourOf.systemd], ["kubeadm", t.flavourOf.kubeadm]] as const} value={shape.flavour} onchange={(flavour) => (shape = settledShape({ ...shape, flavour }))} /></div>
+    <div class="over">{t.flavour}<Segments label={t.flavour} choices={[["systemd", t.flavourOf.systemd], ["kubeadm", t.flavourOf.kubeadm]] as const} value={shape.flavour} onchange={(flavour) => (shape = settledShape({ ...shape, flavour, etcd: flavour === "kubeadm" ? usualEtcd(flavour) : shape.etcd }))} /></div>
   </div>
   <label class="tick"><input type="checkbox" checked={shape.tls} disabled={shape.flavour === "kubeadm"} onchange={(event) => (shape = { ...shape, tls: event.currentTarget.checked })} data-testid="lab-tls" />{t.withTls}</label>
   <label class="tick"><input type="checkbox" checked={shape.auth} onchange={(event) => (shape = { ...shape, auth: event.currentTarget.checked })} data-testid="lab-auth" />{t.withAuth}</label>

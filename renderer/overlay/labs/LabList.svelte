@@ -69,7 +69,7 @@
             <span class="muted cut">{t.shapeOf(item.shape)}</span>
             {#if item.shape.tls}<span class="badge">{t.tls}</span>{/if}
             {#if item.shape.auth}<span class="badge">{t.auth}</span>{/if}
-            <span class="badge">{t.etcdOf(item.shape)}</span>
+            {#if item.shape.etcd === "3.6"}<span class="badge">{t.oldEtcd}</span>{/if}
             {#if item.shape.flags === "3.4"}<span class="badge">{t.oldFlags}</span>{/if}
             {#if item.shape.flavour === "kubeadm"}<span class="badge">{t.kubeadm}</span>{:else if item.shape.kubernetes}<span class="badge">{t.kubernetes}</span>{/if}
           {/if}

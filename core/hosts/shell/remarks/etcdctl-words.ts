@@ -5,7 +5,7 @@ import { type CommandWords, programOf } from "./correction.ts";
 const VALUED = new Set(
   (
     "endpoints write-out w dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes cert key cacert " +
-    "user password discovery-srv d discovery-srv-name consistency order sort-by limit rev min-create-rev max-create-rev min-mod-rev max-mod-rev " +
+    "user password auth-jwt-token discovery-srv d discovery-srv-name consistency order sort-by limit rev min-create-rev max-create-rev min-mod-rev max-mod-rev " +
     "lease peer-urls name initial-cluster initial-cluster-token initial-advertise-peer-urls data-dir wal-dir ttl load bump-revision " +
     "cert-file key-file ca-file endpoint peers C output o username u timeout total-timeout swap-with-value swap-with-index after-index"
   ).split(" "),
@@ -15,7 +15,7 @@ const VALUED = new Set(
 const PLAIN = new Set(
   (
     "prefix from-key keys-only count-only print-value-only hex debug prev-kv ignore-value ignore-lease range interactive progress-notify physical " +
-    "once keys cluster learner insecure-transport insecure-skip-tls-verify insecure-discovery skip-hash-check mark-compacted auto-compact auto-defrag"
+    "stream once keys cluster learner insecure-transport insecure-skip-tls-verify insecure-discovery skip-hash-check mark-compacted auto-compact auto-defrag"
   ).split(" "),
 );
 
