@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "https://github.com/camunda/camunda/issues/5356",
   edits: [{ file: "core/etcd/raft/election.ts", from: "(raft.vote === NONE && raft.lead === NONE)", to: "raft.lead === NONE" }],
   scene: "death-of-the-elected",
-  seeds: 1,
+  seeds: 3,
 };
