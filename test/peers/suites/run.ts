@@ -19,7 +19,7 @@ const { values, positionals } = parseArgs({
 const names = SUITES.filter((name) => positionals.length === 0 || positionals.includes(name));
 const missing = ["3.7", "3.6"].map(newestOf).find((release) => !isBuilt(release));
 if (missing !== undefined || names.length < positionals.length) {
-  console.error(missing === undefined ? `the suites are ${SUITES.join(", ")}` : needsRelease(missing));
+  process.stderr.write(`${missing === undefined ? `the suites are ${SUITES.join(", ")}` : needsRelease(missing)}\n`);
   process.exit(2);
 }
 
@@ -36,12 +36,12 @@ for (const name of names) {
         if (verdict === "PASS" && name !== "robustness") continue;
         writeFileSync(`${RESULTS}${name}-${test}${values.real ? "-real" : ""}.log`, output);
         if (verdict === "FAIL" && reasons[test] === undefined) process.exitCode = 1;
-        console.log(`| ${name} | ${test} | ${verdict} | ${verdict === "FAIL" ? (reasons[test] ?? "") : ""} |`);
+        process.stdout.write(`| ${name} | ${test} | ${verdict} | ${verdict === "FAIL" ? (reasons[test] ?? "") : ""} |\n`);
       }
     };
     await Promise.all(Array.from({ length: runsSideBySide ? Number(values["at-once"]) : 1 }, worker));
   } finally {
     suite.close();
   }
-  console.log(`${name}: ${counts.PASS} passed, ${counts.FAIL} failed, ${counts.SKIP} skipped`);
+  process.stdout.write(`${name}: ${counts.PASS} passed, ${counts.FAIL} failed, ${counts.SKIP} skipped\n`);
 }
