@@ -58,14 +58,14 @@ export class EtcdStore implements KeyValueStore {
   watch(prefix: string, fromRevision: number, listener: KeyWatchListener): { cancel(): void } {
     const key = Buffer.from(prefix);
     const request = { key, rangeEnd: prefixEnd(key), startRevision: fromRevision, prevKv: true, progressNotify: true };
-    return this.watches.watch(request, REQUIRE_LEADER, {
+    return this.watches.watch(request, streamFor(prefix), {
       heard: (response) => hear(response, listener),
       failed: (error) => listener.failed(storeError(error)),
     });
   }
 
-  askProgress(): void {
-    this.watches.askProgress(REQUIRE_LEADER);
+  askProgress(prefix: string): void {
+    this.watches.askProgress(streamFor(prefix));
   }
 
   private async write(key: string, atRevision: number, success: RequestOp, failure: RequestOp[]): Promise<Written> {
@@ -129,4 +129,12 @@ function storeError(error: unknown): StoreError {
   if (message === COMPACTED) return new StoreError("compacted", message, { cause: error });
   if (message === FUTURE) return new StoreError("future", message, { cause: error });
   return new StoreError(error.code === Code.Unavailable || error.code === Code.DeadlineExceeded ? "unavailable" : "other", message, { cause: error });
+}
+
+/**
+ * Each prefix has a stream of its own, as each resource has in Kubernetes. etcd tells no progress on a stream while one of its watchers waits for a
+ * revision that is still to come, as every new one does: on a shared stream that held up fresh reads of all other resources until somebody wrote.
+ */
+function streamFor(prefix: string): Readonly<Record<string, string>> {
+  return { ...REQUIRE_LEADER, prefix: encodeURIComponent(prefix) };
 }

@@ -67,8 +67,8 @@ export interface KeyValueStore {
   delete(key: string, atRevision: number): Promise<Written>;
   /** Events of all keys with this prefix, from that revision on. */
   watch(prefix: string, fromRevision: number, listener: KeyWatchListener): { cancel(): void };
-  /** Has all watches tell their progress. */
-  askProgress(): void;
+  /** Has the watches of this prefix tell their progress. */
+  askProgress(prefix: string): void;
 }
 
 /** The first string behind all that begin with this prefix, for prefixes that end in "/". */

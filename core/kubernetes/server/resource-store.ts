@@ -190,7 +190,7 @@ export class ResourceStore {
   }
 
   askProgress(): void {
-    this.options.store.askProgress();
+    this.options.store.askProgress(this.prefix);
   }
 
   private event(event: KeyEvent): ObjectEvent {

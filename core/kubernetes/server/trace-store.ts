@@ -54,8 +54,8 @@ export class TraceStore implements KeyValueStore {
     });
   }
 
-  askProgress(): void {
-    this.inner.askProgress();
+  askProgress(prefix: string): void {
+    this.inner.askProgress(prefix);
   }
 }
 
