@@ -43,7 +43,12 @@ function served(definitions: Definitions, crds: readonly KubeObject[], root?: st
   return list;
 }
 
-const PATCHES = ["application/json-patch+json", "application/merge-patch+json", "application/strategic-merge-patch+json", "application/apply-patch+yaml"];
+const STRATEGIC = "application/strategic-merge-patch+json";
+const PATCHES = ["application/json-patch+json", "application/merge-patch+json", STRATEGIC, "application/apply-patch+yaml"];
+
+/** kubectl sends what is offered, and nobody knows how the lists of a custom resource merge. */
+const patchesOf = ({ group, plural }: Served): readonly string[] =>
+  RESOURCES.some((one) => one.group === group && one.plural === plural) ? PATCHES : PATCHES.filter((type) => type !== STRATEGIC);
 
 class Paths {
   readonly paths: Json = {};
@@ -73,7 +78,7 @@ class Paths {
         ? [this.query("dryRun", "All: check, but do not store.")]
         : [];
     const answers = ["application/json", "application/vnd.kubernetes.protobuf"];
-    const takes = action === "patch" ? PATCHES : answers;
+    const takes = action === "patch" ? patchesOf(kind) : answers;
     const sent = action === "patch" ? { type: "object" } : schema;
     const body = this.three
       ? { requestBody: { content: Object.fromEntries(takes.map((type) => [type, { schema: sent }])) } }
