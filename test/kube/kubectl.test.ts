@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { ApiServer } from "./api-server.ts";
+import { BUDGETS, COUNTED, GET_BUDGETS } from "./budgets.ts";
 import { NO_KUBECTL, realKubectls } from "./real-kubectl.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
@@ -62,6 +63,15 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
         ...[
           "create deployment web --image=nginx --dry-run=client -o yaml",
           "create ns default",
+          "create clusterrole c --verb=create --resource=deploy,po,deployments/scale,jobs,ing --dry-run=client -o yaml",
+          "create role r --verb=get --resource=pods,* --dry-run=client -o yaml",
+          "create role r --verb=get --resource=*.apps --dry-run=client -o yaml",
+          "create role r --verb=get --resource=nonsense",
+          "create role r --verb=get",
+          "create pdb p --selector=app=web,tier=a --min-available=50% --dry-run=client -o yaml",
+          "create pdb p --selector=app=web --max-unavailable=1 --dry-run=client -o yaml",
+          "create pdb p --selector=app=web",
+          "create pdb p --min-available=1",
           "create role r --verb=get --resource=pods,deployments.apps --dry-run=client -o yaml",
           "label node m1 a=b --dry-run=server",
           "apply -f nosuch.yaml",
@@ -298,6 +308,31 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
     it("serves custom resources with their columns", async () => {
       expect(await run("-n", "shop", "get", "ct")).toMatch(/NAME +SPEC\nnightly +5 4 \* \* \*/);
       expect(etcdctl("get", "/registry/stable.example.com/crontabs/shop/nightly", "--print-value-only").toString()).toMatch(/^\{/);
+    });
+
+    it("applies a change of a custom resource", async () => {
+      const crontab = (cronSpec: string): string =>
+        file("crontab", { apiVersion: "stable.example.com/v1", kind: "CronTab", metadata: { name: "twice" }, spec: { cronSpec } });
+      await run("apply", "-f", crontab("1 * * * *"));
+      expect(await run("apply", "-f", crontab("2 * * * *"))).toBe("crontab.stable.example.com/twice configured\n");
+    });
+
+    comparison?.("counts disruption budgets, and a drain waits for them (KUBECTL: one of version 1.32)", async () => {
+      await run("create", "-f", BUDGETS);
+      await expect.poll(() => run(...GET_BUDGETS), WAIT).toBe(COUNTED);
+      const evict = file("eviction", { apiVersion: "policy/v1", kind: "Eviction", metadata: { name: "bare" } });
+      expect(await refused("create", "--raw", "/api/v1/namespaces/budgets/pods/bare/eviction", "-f", evict)).toContain("more than one PodDisruptionBudget");
+      await run("-n", "budgets", "delete", "pdb", "-l", "!kept");
+      await run("-n", "budgets", "delete", "pod", "bare");
+      const drain = ["drain", "m1", "--pod-selector=app=counted", "--timeout=1s"];
+      for (const said of await both(drain)) {
+        expect(said).toContain("(will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.");
+        expect(said).toContain("global timeout reached: 1s");
+      }
+      // one went at first, and no other: its successor has no node
+      expect(await run(...GET_BUDGETS)).toBe("one-missing 3 2 2 0 InsufficientPods\n");
+      await run("uncordon", "m1");
+      await expect.poll(() => run(...GET_BUDGETS), WAIT).toBe("one-missing 3 2 3 1 SufficientPods\n");
     });
 
     it("lets people do what roles allow", async () => {

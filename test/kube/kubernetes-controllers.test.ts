@@ -9,6 +9,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { freePorts } from "../peers/harness/ports.ts";
 import { ApiServer } from "./api-server.ts";
+import { BUDGETS, COUNTED, GET_BUDGETS } from "./budgets.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
 const apiserver = process.env["PEER_KUBE_APISERVER"];
@@ -72,6 +73,21 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
     it("furnish a namespace, and tell where a service leads", async () => {
       await expect.poll(() => inShop("serviceaccount,configmap", "-o", "name"), WAIT).toMatch(/serviceaccount\/default\n[^]*configmap\/kube-root-ca.crt\n/);
       await expect.poll(() => inShop("endpointslices", "-l", "kubernetes.io/service-name=web", "-o", "name"), WAIT).toMatch(/^endpointslice\S*\/web-\w{5}\n$/);
+    });
+
+    it("count disruption budgets as ours do", async () => {
+      await run("apply", "-f", BUDGETS);
+      const pods = async (): Promise<string[]> => (await run("-n", "budgets", "get", "pods", "-o", "name")).trim().split("\n");
+      await expect.poll(pods, WAIT).toHaveLength(4);
+      const ready = JSON.stringify({ status: { phase: "Running", conditions: [{ type: "Ready", status: "True" }] } });
+      for (const pod of await pods()) await run("-n", "budgets", "patch", pod, "--subresource=status", "-p", ready);
+      // for a pod that changes it looks at one of its budgets only
+      let round = 0;
+      const counted = async (): Promise<string> => {
+        await run("-n", "budgets", "annotate", "pdb", "--all", "--overwrite", `round=${++round}`);
+        return run(...GET_BUDGETS);
+      };
+      await expect.poll(counted, WAIT).toBe(COUNTED);
     });
 
     it("take away what belonged to what is gone, and all of a namespace", async () => {

@@ -10,6 +10,7 @@ import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { type Answer, BothApiServers } from "./both-servers.ts";
+import { EVICTIONS } from "./questions/evictions.ts";
 import { handling, making, WATCHES } from "./questions/objects.ts";
 import { homeOf, type Manifest, type Question } from "./questions/question.ts";
 import { REFUSALS } from "./questions/refusals.ts";
@@ -115,6 +116,10 @@ describe.skipIf(program === undefined)(
 
     it("what is wrong with a request is said alike", async () => {
       expect(await differences(REFUSALS)).toEqual([]);
+    });
+
+    it("evictions ask their budgets alike", async () => {
+      expect(await differences(EVICTIONS)).toEqual([]);
     });
 
     it("rules are the same, and what follows from a change", async () => {

@@ -6,7 +6,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { withCondition } from "./pods.ts";
+import { withCondition } from "../server/conditions.ts";
 
 const NAME = "horizontal-pod-autoscaler";
 

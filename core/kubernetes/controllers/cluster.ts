@@ -36,6 +36,7 @@ const MIRRORED = [
   ["", "persistentvolumeclaims"],
   ["storage.k8s.io", "storageclasses"],
   ["autoscaling", "horizontalpodautoscalers"],
+  ["policy", "poddisruptionbudgets"],
   ["discovery.k8s.io", "endpointslices"],
   ["coordination.k8s.io", "leases"],
 ] as const;

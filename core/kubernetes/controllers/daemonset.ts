@@ -2,7 +2,8 @@
 import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { isActive, isOwnedBy, isReady, podFrom, templateHash } from "./pods.ts";
+import { isReady } from "../server/conditions.ts";
+import { isActive, isOwnedBy, podFrom, templateHash } from "./pods.ts";
 import { keepRevisions, mentioned } from "./revisions.ts";
 import { suits } from "./scheduler.ts";
 

@@ -2,7 +2,8 @@
 import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { isOwnedBy, ownerOf, templateHash, withCondition } from "./pods.ts";
+import { withCondition } from "../server/conditions.ts";
+import { isOwnedBy, ownerOf, templateHash } from "./pods.ts";
 
 const NAME = "deployment-controller";
 const REVISION = "deployment.kubernetes.io/revision";

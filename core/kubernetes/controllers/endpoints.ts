@@ -2,7 +2,8 @@
 import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { isOwnedBy, isReady, ownerOf } from "./pods.ts";
+import { isReady } from "../server/conditions.ts";
+import { isOwnedBy, ownerOf } from "./pods.ts";
 
 const NAME = "endpoint-controller";
 const SLICES = "endpointslice-controller";

@@ -11,12 +11,14 @@ import { Cluster } from "./cluster.ts";
 import { syncCronJobs } from "./cronjobs.ts";
 import { syncDaemonSets } from "./daemonset.ts";
 import { syncDeployments } from "./deployment.ts";
+import { syncBudgets } from "./disruption.ts";
 import { syncEndpoints } from "./endpoints.ts";
 import { collect } from "./garbage.ts";
 import { syncJobs } from "./jobs.ts";
-import { PretendedKubelet, watchNodes } from "./kubelet.ts";
+import { PretendedKubelet } from "./kubelet.ts";
 import { Leader } from "./leader.ts";
 import { emptyNamespaces, furnishNamespaces } from "./namespaces.ts";
+import { NodeLifecycle } from "./nodes.ts";
 import { syncReplicaSets } from "./replicaset.ts";
 import { Rounds } from "./rounds.ts";
 import { schedule } from "./scheduler.ts";
@@ -53,7 +55,7 @@ export class Controllers {
   private readonly manager: Leader;
   private readonly scheduler: Leader;
   private readonly kubelet: PretendedKubelet;
-  private readonly silent = new Map<string, { readonly renewed: string; readonly at: number }>();
+  private readonly nodes: NodeLifecycle;
   private readonly claims = new Map<string, string>();
   private readonly leftOut = new Map<string, number>();
   private readonly rounds: Rounds;
@@ -75,6 +77,7 @@ export class Controllers {
       };
     this.manager = new Leader(api, clock, "kube-controller-manager", identity, turned("kube-controller-manager"));
     this.scheduler = new Leader(api, clock, "kube-scheduler", identity, turned("kube-scheduler"));
+    this.nodes = new NodeLifecycle(this.cluster);
     this.kubelet = new PretendedKubelet(this.cluster, { name: node, address });
   }
 
@@ -144,7 +147,7 @@ export class Controllers {
   private async manage(): Promise<number> {
     const { cluster } = this;
     let next = IDLE_MS;
-    for (const sync of [syncAutoscalers, syncDeployments, syncReplicaSets, syncDaemonSets, syncStatefulSets, syncEndpoints]) {
+    for (const sync of [syncAutoscalers, syncDeployments, syncReplicaSets, syncDaemonSets, syncStatefulSets, syncEndpoints, syncBudgets]) {
       await sync(cluster);
       await cluster.settle();
     }
@@ -152,7 +155,7 @@ export class Controllers {
     next = Math.min(next, await syncCronJobs(cluster, this.leftOut));
     await cluster.settle();
     next = Math.min(next, await syncJobs(cluster));
-    await watchNodes(cluster, this.silent);
+    next = Math.min(next, await this.nodes.sync());
     if (await emptyNamespaces(cluster)) next = TRY_AGAIN_MS;
     const now = this.options.clock.monotonic();
     if (cluster.deletions !== this.garbage.deletions || now - this.garbage.at >= GARBAGE_MS) {

@@ -5,7 +5,8 @@
 import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { hasEnded, isOwnedBy, isReady, podFrom } from "./pods.ts";
+import { isReady } from "../server/conditions.ts";
+import { hasEnded, isOwnedBy, podFrom } from "./pods.ts";
 
 const NAME = "job-controller";
 const TRACKED = "batch.kubernetes.io/job-tracking";

@@ -3,20 +3,19 @@
  * and everything that it writes says so. What is real is how that travels: through the API server and etcd.
  */
 import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, microTimeText, sameJson, textAt } from "../server/kube-object.ts";
+import { at, isMap, type JsonMap, listAt, microTimeText, textAt } from "../server/kube-object.ts";
 import { PRETENDED } from "../server/pod-log.ts";
-import { isMirror, NOT_READY } from "../server/strategies.ts";
+import { isMirror } from "../server/strategies.ts";
 import type { Cluster } from "./cluster.ts";
-import { hasEnded, isReady, withCondition } from "./pods.ts";
+import { conditionOf, isReady, withCondition, withStatusCondition } from "../server/conditions.ts";
+import { hasEnded } from "./pods.ts";
 import { nextOfRunning } from "./pretended-run.ts";
+import { isSilent, NODE_LEASE_S, NODE_LEASES } from "./nodes.ts";
 
 const NAME = "kubelet";
-const LEASES = "kube-node-lease";
 /** On a node whose host has a kubelet, and on the pods that it mirrors. */
 const HOST_KUBELET = "quorum-lab/kubelet";
 const HEARTBEAT_MS = 10_000;
-/** Of those, kubelet's own default. */
-const LEASE_S = 40;
 /** From bound to running, and from deleted to gone. */
 const START_MS = 700;
 
@@ -40,7 +39,9 @@ export class PretendedKubelet {
     const now = cluster.clock.monotonic();
     await this.register();
     // a kubelet of the host's own tells of its node itself, or is seen to be silent
-    const own = cluster.get("nodes", "", this.machine.name)?.metadata.annotations?.[HOST_KUBELET] !== undefined;
+    const node = cluster.get("nodes", "", this.machine.name);
+    const own = node?.metadata.annotations?.[HOST_KUBELET] !== undefined;
+    if (own && isSilent(node)) return HEARTBEAT_MS;
     if (!own && now - this.beatenAt >= HEARTBEAT_MS) {
       await this.beat();
       this.beatenAt = now;
@@ -127,13 +128,13 @@ export class PretendedKubelet {
   private async beat(): Promise<void> {
     const { cluster, machine } = this;
     const renewTime = microTimeText(cluster.clock.now());
-    const spec = { holderIdentity: machine.name, leaseDurationSeconds: LEASE_S, renewTime };
-    const lease = cluster.get("leases", LEASES, machine.name);
+    const spec = { holderIdentity: machine.name, leaseDurationSeconds: NODE_LEASE_S, renewTime };
+    const lease = cluster.get("leases", NODE_LEASES, machine.name);
     if (lease === undefined)
       await cluster.create(
         "coordination.k8s.io",
         "leases",
-        { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: machine.name, namespace: LEASES }, spec },
+        { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: machine.name, namespace: NODE_LEASES }, spec },
         NAME,
       );
     else await cluster.change("coordination.k8s.io", "leases", lease, "", NAME, (found) => ({ ...found, spec }));
@@ -157,12 +158,13 @@ export class PretendedKubelet {
     if (phase === "Running") {
       const { status: next, inMs } = nextOfRunning(pod, now);
       if (next !== undefined) await cluster.change("", "pods", pod, "status", NAME, (found) => ({ ...found, status: next }));
+      // it was taken for lost while its node was silent
+      else if (!isReady(pod) && conditionOf(pod, "ContainersReady")?.["status"] === "True" && this.isHeard())
+        await cluster.change("", "pods", pod, "status", NAME, (found) => withStatusCondition(found, { type: "Ready", status: "True" }, cluster.now()));
       return inMs;
     }
     if (hasEnded(pod)) return HEARTBEAT_MS;
-    const bound = listAt(pod, "status.conditions")
-      .filter(isMap)
-      .find((one) => one["type"] === "PodScheduled")?.["lastTransitionTime"];
+    const bound = conditionOf(pod, "PodScheduled")?.["lastTransitionTime"];
     const left = Date.parse(String(bound ?? pod.metadata.creationTimestamp)) + START_MS - now;
     if (left > 0) return left;
     const containers = listAt(pod, "spec.containers").filter(isMap);
@@ -205,6 +207,11 @@ export class PretendedKubelet {
     return HEARTBEAT_MS;
   }
 
+  private isHeard(): boolean {
+    const node = this.cluster.get("nodes", "", this.machine.name);
+    return node !== undefined && isReady(node);
+  }
+
   /** An address in the node's own 10.244.x.0/24, as a network plugin would give. */
   private podIp(): string {
     const taken = new Set(this.cluster.all("pods").map((one) => textAt(one, "status.podIP")));
@@ -218,41 +225,5 @@ export class PretendedKubelet {
       if (!taken.has(ip)) return ip;
     }
     return `10.244.${Math.max(0, own)}.254`;
-  }
-}
-
-const SILENT = { status: "Unknown", reason: "NodeStatusUnknown", message: "Kubelet stopped posting node status." };
-const NEVER_HEARD = { status: "Unknown", reason: "NodeStatusNeverUpdated", message: "Kubelet never posted node status." };
-const UNREACHABLE: JsonMap = { key: "node.kubernetes.io/unreachable", effect: "NoSchedule" };
-const UNSCHEDULABLE: JsonMap = { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" };
-
-function isSilent(node: KubeObject): boolean {
-  return listAt(node, "status.conditions").some((one) => isMap(one) && one["type"] === "Ready" && one["status"] === "Unknown");
-}
-
-/** A node whose lease was not renewed is not known to be ready any more (kubernetes pkg/controller/nodelifecycle). */
-export async function watchNodes(cluster: Cluster, seen: Map<string, { readonly renewed: string; readonly at: number }>): Promise<void> {
-  for (const node of cluster.all("nodes")) {
-    const name = node.metadata.name!;
-    const renewed = textAt(cluster.get("leases", LEASES, name), "spec.renewTime");
-    const now = cluster.clock.monotonic();
-    const known = seen.get(name);
-    // by our own clock: those of hosts differ
-    if (known?.renewed !== renewed) seen.set(name, { renewed, at: now });
-    else if (now - known.at > LEASE_S * 1000 && !isSilent(node)) {
-      const words = listAt(node, "status.conditions").length === 0 ? NEVER_HEARD : SILENT;
-      const conditions = (found: KubeObject): JsonMap[] => withCondition(listAt(found, "status.conditions"), { type: "Ready", ...words }, cluster.now());
-      await cluster.change("", "nodes", node, "status", "node-controller", (found) => ({
-        ...found,
-        status: { ...(at(found, "status") as JsonMap), conditions: conditions(found) },
-      }));
-      await cluster.tell(node, "Normal", "NodeNotReady", `Node ${name} status is now: NodeNotReady`, "node-controller");
-    }
-    const taints = listAt(node, "spec.taints").filter(isMap);
-    const others = taints.filter((one) => ![NOT_READY, UNREACHABLE, UNSCHEDULABLE].some(({ key, effect }) => one["key"] === key && one["effect"] === effect));
-    const state = isReady(node) ? [] : [isSilent(node) ? UNREACHABLE : NOT_READY];
-    const wanted = [...others, ...state, ...(at(node, "spec.unschedulable") === true ? [UNSCHEDULABLE] : [])];
-    if (sameJson(taints, wanted)) continue;
-    await cluster.change("", "nodes", node, "", "node-controller", (found) => ({ ...found, spec: { ...(at(found, "spec") as JsonMap), taints: wanted } }));
   }
 }

@@ -1,6 +1,7 @@
 /** What controllers ask of pods, and pods made from a template. Pure. */
 import type { KubeObject, OwnerReference } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, textAt } from "../server/kube-object.ts";
+import { at, isMap, type JsonMap, textAt } from "../server/kube-object.ts";
+import { isReady } from "../server/conditions.ts";
 
 export function ownerOf(object: KubeObject): OwnerReference {
   return {
@@ -15,10 +16,6 @@ export function ownerOf(object: KubeObject): OwnerReference {
 
 export function isOwnedBy(object: KubeObject, owner: KubeObject): boolean {
   return object.metadata.ownerReferences?.some(({ uid, controller }) => controller === true && uid === owner.metadata.uid) === true;
-}
-
-export function isReady(object: KubeObject): boolean {
-  return listAt(object, "status.conditions").some((one) => isMap(one) && one["type"] === "Ready" && one["status"] === "True");
 }
 
 /** Its containers have ended, and will not be started again. */
@@ -71,12 +68,4 @@ function sorted(value: unknown): unknown {
       .sort(([a], [b]) => (a < b ? -1 : 1))
       .map(([key, one]) => [key, sorted(one)]),
   );
-}
-
-/** A condition in a list of them; its transition time moves with its status only. */
-export function withCondition(conditions: readonly unknown[], next: JsonMap, now: string): JsonMap[] {
-  const known = conditions.filter(isMap);
-  const before = known.find((one) => one["type"] === next["type"]);
-  const lastTransitionTime = before !== undefined && before["status"] === next["status"] ? before["lastTransitionTime"] : now;
-  return [...known.filter((one) => one !== before), { ...next, lastTransitionTime }];
 }

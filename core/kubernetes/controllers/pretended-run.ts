@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from "../schema/index.ts";
 import { isMap, type JsonMap, listAt, numberAt, textAt, timeText } from "../server/kube-object.ts";
-import { withCondition } from "./pods.ts";
+import { withCondition } from "../server/conditions.ts";
 
 /** Of a command that does not sleep. */
 const WORK_MS = 1000;

@@ -1,7 +1,8 @@
 /** ReplicaSets, and the ReplicationControllers that were before them: as many pods as they ask for (kubernetes pkg/controller/replicaset). */
 import { at, numberAt, sameJson } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { dispensable, isActive, isOwnedBy, isReady, podFrom } from "./pods.ts";
+import { isReady } from "../server/conditions.ts";
+import { dispensable, isActive, isOwnedBy, podFrom } from "./pods.ts";
 
 const KINDS = [
   { group: "apps", plural: "replicasets", name: "replicaset-controller" },

@@ -4,8 +4,10 @@ import { at, isMap, listAt, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { bound } from "../server/binding.ts";
 import { matchesLabels, selectorOf } from "../server/selectors.ts";
-import { isActive, isReady, withCondition } from "./pods.ts";
+import { isReady, withStatusCondition } from "../server/conditions.ts";
+import { isActive } from "./pods.ts";
 import { claimsOf } from "./volumes.ts";
+import { taintsOf, tolerationOf } from "./taints.ts";
 
 const NAME = "default-scheduler";
 
@@ -15,17 +17,7 @@ export function suits(pod: KubeObject, node: KubeObject, anyState = false): bool
   const selector = at(pod, "spec.nodeSelector");
   const labels = node.metadata.labels ?? {};
   if (isMap(selector) && !Object.entries(selector).every(([key, value]) => labels[key] === value)) return false;
-  const tolerations = listAt(pod, "spec.tolerations").filter(isMap);
-  return listAt(node, "spec.taints")
-    .filter(isMap)
-    .filter((taint) => taint["effect"] !== "PreferNoSchedule")
-    .every((taint) =>
-      tolerations.some((one) => {
-        if (one["effect"] !== undefined && one["effect"] !== "" && one["effect"] !== taint["effect"]) return false;
-        if (one["key"] === undefined || one["key"] === "") return one["operator"] === "Exists";
-        return one["key"] === taint["key"] && (one["operator"] === "Exists" || (one["value"] ?? "") === (taint["value"] ?? ""));
-      }),
-    );
+  return taintsOf(node).every((taint) => taint["effect"] === "PreferNoSchedule" || tolerationOf(pod, taint) !== undefined);
 }
 
 /** What a pod's claims mean for where it may run. */
@@ -62,7 +54,7 @@ export async function schedule(cluster: Cluster): Promise<void> {
       const message = `0/${total} nodes are available: ${why}.`;
       if (listAt(pod, "status.conditions").some((one) => isMap(one) && one["type"] === "PodScheduled" && one["message"] === message)) continue;
       await cluster.change("", "pods", pod, "status", NAME, (found) =>
-        withScheduled(found, { type: "PodScheduled", status: "False", reason: "Unschedulable", message }, cluster.now()),
+        withStatusCondition(found, { type: "PodScheduled", status: "False", reason: "Unschedulable", message }, cluster.now()),
       );
       await cluster.tell(pod, "Warning", "FailedScheduling", message, NAME);
       continue;
@@ -72,9 +64,4 @@ export async function schedule(cluster: Cluster): Promise<void> {
     if ((await cluster.change("", "pods", pod, "binding", NAME, (found) => bound(found, best, cluster.now()))) === undefined) continue;
     await cluster.tell(pod, "Normal", "Scheduled", `Successfully assigned ${namespace}/${name} to ${best}`, NAME);
   }
-}
-
-function withScheduled(pod: KubeObject, condition: Record<string, unknown>, now: string): KubeObject {
-  const status = isMap(pod["status"]) ? pod["status"] : {};
-  return { ...pod, status: { ...status, conditions: withCondition(listAt(pod, "status.conditions"), condition, now) } };
 }

@@ -5,7 +5,8 @@
 import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { isActive, isOwnedBy, isReady, podFrom } from "./pods.ts";
+import { isReady } from "../server/conditions.ts";
+import { isActive, isOwnedBy, podFrom } from "./pods.ts";
 import { keepRevisions, mentioned, revisionName, setAt } from "./revisions.ts";
 
 const NAME = "statefulset-controller";

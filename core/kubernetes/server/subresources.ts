@@ -7,6 +7,7 @@ import { bound } from "./binding.ts";
 import { parsePatch, patchTypeOf, readBody } from "./body.ts";
 import { type Call, objectOf, writeContext } from "./call.ts";
 import { deleteOptions } from "./delete-options.ts";
+import { evict } from "./eviction.ts";
 import type { Kinds } from "./kinds.ts";
 import { isMap, type JsonMap, textAt } from "./kube-object.ts";
 import type { KubeletDoor, KubeletPlace } from "./kubelet-door.ts";
@@ -68,7 +69,9 @@ export class Subresources {
       }
       case "eviction": {
         const body = await objectOf(call, kinds, known);
-        await writes.delete(namespace, name, deleteOptions(isMap(body["deleteOptions"]) ? body["deleteOptions"] : undefined, query));
+        if (textAt(body, "metadata.name") !== name) throw badRequest("name in URL does not match name in Eviction object");
+        const how = deleteOptions(isMap(body["deleteOptions"]) ? body["deleteOptions"] : undefined, query);
+        await evict(this.options.api, namespace, name, how, writeContext(call), this.options.now());
         await answers.plain(call, 201, DONE);
         return;
       }

@@ -190,28 +190,60 @@ const cronJobOf: Make = (session, name) => {
   return { ...meta(name), spec: { jobTemplate, schedule: session.flags.string("schedule") }, status: {} };
 };
 
-const rulesOf = (session: Session): Json[] => {
+/** What rules speak of and no path serves. */
+const UNSERVED = ["users", "groups", "userextras"];
+
+/** The group and the name of what was typed, as the server knows them: `deploy/scale` is of the group apps. */
+async function resourceOf(session: Session, word: string): Promise<readonly [group: string, name: string]> {
+  const [type = "", ...below] = word.split("/");
+  const [name = "", ...group] = type.split(".");
+  if (name === "*" || UNSERVED.includes(name)) return [group.join("."), [name, ...below].join("/")];
+  const known = await session.discovery.lookUp(type);
+  if (known === undefined) throw new KubectlError(`the server doesn't have a resource type ${JSON.stringify(name)}`, 1, true);
+  return [known.group, [known.plural, ...below].join("/")];
+}
+
+const rulesOf = async (session: Session): Promise<Json[]> => {
   const { flags } = session;
   if (flags.strings("verb").length === 0) throw new KubectlError("at least one verb must be specified");
-  const resources = flags.strings("resource");
+  if (flags.strings("resource").length === 0) throw new KubectlError("at least one resource must be specified");
   const groups = new Map<string, string[]>();
-  for (const one of resources) {
-    const [name = "", ...group] = one.split(".");
-    groups.set(group.join("."), [...(groups.get(group.join(".")) ?? []), name]);
+  for (const word of flags.strings("resource").includes("*") ? ["*"] : flags.strings("resource")) {
+    const [group, name] = await resourceOf(session, word);
+    groups.set(group, [...new Set([...(groups.get(group) ?? []), name])]);
   }
   const names = flags.strings("resource-name");
-  return [...groups].map(([group, list]) => ({
-    apiGroups: [group],
-    ...(names.length > 0 ? { resourceNames: names } : {}),
-    resources: list,
-    verbs: flags.strings("verb"),
-  }));
+  return [...groups]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([group, list]) => ({
+      apiGroups: [group],
+      ...(names.length > 0 ? { resourceNames: names } : {}),
+      resources: list,
+      verbs: flags.strings("verb"),
+    }));
 };
+const roleOf: Make = async (session, name) => ({ ...meta(name), rules: await rulesOf(session) });
 const ROLE_FLAGS = [
   flag.strings("verb", "what may be done"),
   flag.strings("resource", "to which resources: pods, deployments.apps"),
   flag.strings("resource-name", "to which objects"),
 ];
+
+const budgetOf: Make = ({ flags }, name) => {
+  const [selector, least, missing] = [flags.string("selector"), flags.string("min-available"), flags.string("max-unavailable")];
+  if (selector === "") throw new KubectlError("a selector must be specified");
+  if (least === "" && missing === "") throw new KubectlError("one of min-available or max-unavailable must be specified");
+  if (least !== "" && missing !== "") throw new KubectlError("min-available and max-unavailable cannot be both specified");
+  const amount = least + missing;
+  if (!/^\d+%?$/.test(amount)) throw new KubectlError(`invalid format specified for ${least === "" ? "max-unavailable" : "min-available"}`);
+  const labels = selector.split(",").map((one) => /^([^=!\s]+)\s*==?\s*([^=\s]*)$/.exec(one.trim())?.slice(1));
+  if (labels.includes(undefined)) throw new KubectlError("this kubectl takes a selector of the form label=value here; others go into a manifest");
+  const spec = {
+    [least === "" ? "maxUnavailable" : "minAvailable"]: amount.endsWith("%") ? amount : Number(amount),
+    selector: { matchLabels: Object.fromEntries(labels as [string, string][]) },
+  };
+  return { ...meta(name), spec, status: { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 } };
+};
 
 const bindingOf: Make = (session, name) => {
   const { flags } = session;
@@ -384,8 +416,21 @@ export const create: KubectlCommand = {
       ],
       ["ing"],
     ),
-    generator("role", RBAC, "Role", "Create a role", (session, name) => ({ ...meta(name), rules: rulesOf(session) }), ROLE_FLAGS),
-    generator("clusterrole", RBAC, "ClusterRole", "Create a cluster role", (session, name) => ({ ...meta(name), rules: rulesOf(session) }), ROLE_FLAGS),
+    generator("role", RBAC, "Role", "Create a role", roleOf, ROLE_FLAGS),
+    generator("clusterrole", RBAC, "ClusterRole", "Create a cluster role", roleOf, ROLE_FLAGS),
+    generator(
+      "poddisruptionbudget",
+      "policy/v1",
+      "PodDisruptionBudget",
+      "Create a pod disruption budget",
+      budgetOf,
+      [
+        flag.string("selector", "which pods it is about"),
+        flag.string("min-available", "how many must stay, as a number or percentage"),
+        flag.string("max-unavailable", "how many may be missing"),
+      ],
+      ["pdb"],
+    ),
     generator("rolebinding", RBAC, "RoleBinding", "Bind a role", bindingOf, [flag.string("role", "the role"), ...SUBJECT_FLAGS]),
     generator("clusterrolebinding", RBAC, "ClusterRoleBinding", "Bind a cluster role", bindingOf, SUBJECT_FLAGS),
   ],

@@ -9,6 +9,7 @@ import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/p
 import type { Session } from "../session.ts";
 import { FILE_FLAGS, manager, SELECTOR_FLAG } from "./flags.ts";
 import { create, patch } from "./write.ts";
+import { formatDuration } from "../../go/duration.ts";
 
 function pairsOf(text: string): Record<string, string> {
   return Object.fromEntries(
@@ -72,13 +73,43 @@ const run: KubectlCommand = {
 const isDaemon = (pod: KubeObject): boolean => mapsAt(pod, "metadata.ownerReferences").some((owner) => owner["kind"] === "DaemonSet");
 const isMirror = (pod: KubeObject): boolean => pod.metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
 const LOOK_MS = 200;
+/** After a disruption budget has refused. */
+const REFUSED_MS = 5000;
 
 async function evict(session: Session, pod: KubeObject, deadline: number): Promise<void> {
   const pods = await session.discovery.resolve("pods");
   const [namespace, name] = [namespaceOf(pod), nameOf(pod)];
-  session.print(`evicting pod ${namespace}/${name}\n`);
   const body = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace } };
-  await session.client.send("POST", pathOf(pods, namespace, name, "eviction"), { body });
+  const failure = `error when evicting pods/"${name}" -n "${namespace}"`;
+  for (;;) {
+    session.print(`evicting pod ${namespace}/${name}\n`);
+    if (Date.now() > deadline) throw new KubectlError(`${failure}: global timeout reached: ${formatDuration(session.flags.durationMs("timeout") * 1e6)}`);
+    try {
+      await session.client.send("POST", pathOf(pods, namespace, name, "eviction"), { body });
+      break;
+    } catch (error) {
+      if (isReason(error, "NotFound")) break;
+      if (!isReason(error, "TooManyRequests")) throw error;
+      session.warn(`${failure} (will retry after 5s): ${(error as Error).message}\n`);
+      await pause(REFUSED_MS, undefined, { signal: session.io.signal });
+    }
+  }
+  await untilGone(session, pod, deadline);
+  session.print(`pod/${name} evicted\n`);
+}
+
+/** Without asking any budget. */
+async function remove(session: Session, pod: KubeObject, deadline: number): Promise<void> {
+  await session.client.send("DELETE", pathOf(await session.discovery.resolve("pods"), namespaceOf(pod), nameOf(pod)), {}).catch((error: unknown) => {
+    if (!isReason(error, "NotFound")) throw error;
+  });
+  await untilGone(session, pod, deadline);
+  session.print(`pod/${nameOf(pod)} deleted\n`);
+}
+
+async function untilGone(session: Session, pod: KubeObject, deadline: number): Promise<void> {
+  const pods = await session.discovery.resolve("pods");
+  const [namespace, name] = [namespaceOf(pod), nameOf(pod)];
   for (;;) {
     try {
       const there = await session.client.get(pathOf(pods, namespace, name));
@@ -90,7 +121,6 @@ async function evict(session: Session, pod: KubeObject, deadline: number): Promi
     if (Date.now() > deadline) throw new KubectlError(`error when waiting for pod "${name}" in namespace "${namespace}" to terminate: global timeout reached`);
     await pause(LOOK_MS, undefined, { signal: session.io.signal });
   }
-  session.print(`pod/${name} evicted\n`);
 }
 
 const drain: KubectlCommand = {
@@ -105,6 +135,7 @@ const drain: KubectlCommand = {
     flag.bool("delete-emptydir-data", "also pods whose data is lost with them"),
     flag.int("grace-period", -1, "seconds that each is given to end"),
     flag.duration("timeout", "0s", "how long to wait"),
+    flag.string("pod-selector", "only pods with these labels"),
     flag.bool("disable-eviction", "delete rather than evict"),
   ],
   run: async (session) => {
@@ -117,7 +148,10 @@ const drain: KubectlCommand = {
     const already = mapAt(info.object, "spec")["unschedulable"] === true;
     if (!already && dryRunOf(session) === "none") await patch(session, info, "strategic", { spec: { unschedulable: true } });
     session.print(`node/${info.name} ${already ? "already " : ""}cordoned\n`);
-    const pods = await listAll(session, await session.discovery.resolve("pods"), "", { fieldSelector: `spec.nodeName=${info.name}` });
+    const pods = await listAll(session, await session.discovery.resolve("pods"), "", {
+      fieldSelector: `spec.nodeName=${info.name}`,
+      selector: flags.string("pod-selector"),
+    });
     const named = (list: readonly KubeObject[]): string => list.map((pod) => `${namespaceOf(pod)}/${nameOf(pod)}`).join(", ");
     const running = pods.filter((pod) => !isMirror(pod) && !["Succeeded", "Failed"].includes(textAt(pod, "status.phase")));
     const daemons = running.filter(isDaemon);
@@ -139,7 +173,10 @@ const drain: KubectlCommand = {
     if (warnings.length > 0) session.warn(`Warning: ${warnings.join("; ")}\n`);
     const wait = flags.durationMs("timeout");
     const deadline = wait > 0 ? Date.now() + wait : Number.POSITIVE_INFINITY;
-    if (dryRunOf(session) === "none") await Promise.all(running.filter((pod) => !daemons.includes(pod)).map((pod) => evict(session, pod, deadline)));
+    const sendAway = flags.bool("disable-eviction") ? remove : evict;
+    const leaving = dryRunOf(session) === "none" ? running.filter((pod) => !daemons.includes(pod)) : [];
+    // all of them come to their end, so that none goes on asking behind the prompt
+    for (const end of await Promise.allSettled(leaving.map((pod) => sendAway(session, pod, deadline)))) if (end.status === "rejected") throw end.reason;
     session.print(`node/${info.name} drained\n`);
     return undefined;
   },

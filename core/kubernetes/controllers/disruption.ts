@@ -1,0 +1,75 @@
+/** Disruption budgets: how many of their pods may be evicted just now (kubernetes pkg/controller/disruption). */
+import type { KubeObject } from "../schema/index.ts";
+import { isReady, withStatusCondition } from "../server/conditions.ts";
+import { covers, withBudgetStatus } from "../server/eviction.ts";
+import { at, type JsonMap, numberAt, sameJson } from "../server/kube-object.ts";
+import type { Cluster, Mirrored } from "./cluster.ts";
+import { share } from "./deployment.ts";
+
+const NAME = "disruption-controller";
+/** A pod whose eviction was granted and that is still there after so long was not evicted. */
+const DELETION_MS = 120_000;
+const SCALED: Readonly<Record<string, Mirrored>> = {
+  Deployment: "deployments",
+  ReplicaSet: "replicasets",
+  ReplicationController: "replicationcontrollers",
+  StatefulSet: "statefulsets",
+};
+
+const controllerOf = (object: KubeObject): { readonly kind: string; readonly name: string } | undefined =>
+  object.metadata.ownerReferences?.find(({ controller }) => controller === true);
+
+/** What says how many there are to be of such a pod: a replica set's deployment, where it has one. */
+function scaledOwner(cluster: Cluster, object: KubeObject): KubeObject | undefined {
+  const { kind = "", name = "" } = controllerOf(object) ?? {};
+  const plural = SCALED[kind];
+  const owner = plural === undefined ? undefined : cluster.get(plural, object.metadata.namespace ?? "", name);
+  return owner !== undefined && kind === "ReplicaSet" ? (scaledOwner(cluster, owner) ?? owner) : owner;
+}
+
+/** @returns how many pods there are to be, and how many of them must be healthy; or why nobody can tell */
+function demandOf(cluster: Cluster, budget: KubeObject, pods: readonly KubeObject[]): { readonly expected: number; readonly desired: number } | string {
+  const [least, missing] = [at(budget, "spec.minAvailable"), at(budget, "spec.maxUnavailable")];
+  if (least === undefined && missing === undefined) return { expected: 0, desired: 0 };
+  if (typeof least === "number") return { expected: pods.length, desired: least };
+  const managed = pods.filter((pod) => controllerOf(pod) !== undefined);
+  const unscaled = managed.find((pod) => scaledOwner(cluster, pod) === undefined);
+  if (unscaled !== undefined) return `found no controllers for pod ${JSON.stringify(unscaled.metadata.name)}`;
+  const expected = [...new Set(managed.map((pod) => scaledOwner(cluster, pod)))].reduce((sum, owner) => sum + numberAt(owner, "spec.replicas", 0), 0);
+  return { expected, desired: missing === undefined ? share(least, expected, true) : Math.max(0, expected - share(missing, expected, true)) };
+}
+
+function observed(cluster: Cluster, budget: KubeObject): KubeObject {
+  const pods = cluster.all("pods").filter((pod) => covers(budget, pod));
+  const before = (budget["status"] ?? {}) as JsonMap;
+  const demand = demandOf(cluster, budget, pods);
+  if (typeof demand === "string") {
+    const failed = { type: "DisruptionAllowed", status: "False", reason: "SyncFailed", message: demand };
+    return withStatusCondition({ ...budget, status: { ...before, disruptionsAllowed: 0 } }, failed, cluster.now());
+  }
+  const staying = pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+  const granted = Object.entries((before["disruptedPods"] ?? {}) as Record<string, string>).filter(
+    ([name, since]) => staying.some(({ metadata }) => metadata.name === name) && cluster.clock.now() - Date.parse(since) < DELETION_MS,
+  );
+  const healthy = staying.filter((pod) => isReady(pod) && !granted.some(([name]) => name === pod.metadata.name)).length;
+  const status = {
+    observedGeneration: budget.metadata.generation,
+    ...(granted.length > 0 && { disruptedPods: Object.fromEntries(granted) }),
+    disruptionsAllowed: demand.expected > 0 ? Math.max(0, healthy - demand.desired) : 0,
+    currentHealthy: healthy,
+    desiredHealthy: demand.desired,
+    expectedPods: demand.expected,
+    conditions: before["conditions"],
+  };
+  return withBudgetStatus(budget, status, cluster.now());
+}
+
+export async function syncBudgets(cluster: Cluster): Promise<void> {
+  for (const budget of cluster.all("poddisruptionbudgets")) {
+    const next = observed(cluster, budget);
+    if (sameJson(next["status"], budget["status"])) continue;
+    // an eviction that was granted meanwhile is not in this count: it must not be handed out again
+    const unlessChanged = (found: KubeObject): KubeObject => (found.metadata.resourceVersion === budget.metadata.resourceVersion ? next : found);
+    await cluster.change("policy", "poddisruptionbudgets", budget, "status", NAME, unlessChanged);
+  }
+}

@@ -1,0 +1,109 @@
+import { afterEach, beforeEach, expect, it } from "vitest";
+import type { Clock } from "../../ground/platform/clock.ts";
+import { nodeClock } from "../../ground/platform/node/clock.ts";
+import type { KubeObject } from "../schema/index.ts";
+import { Api } from "../server/api.ts";
+import { ClusterIps } from "../server/cluster-ips.ts";
+import { isReady } from "../server/conditions.ts";
+import { noEncryption } from "../server/encryption-config.ts";
+import { MemoryStore } from "../server/testing/memory-store.ts";
+import { plainKinds } from "../server/testing/plain-kinds.ts";
+import { Cluster } from "./cluster.ts";
+import { PretendedKubelet } from "./kubelet.ts";
+import { NodeLifecycle } from "./nodes.ts";
+import { taintsOf } from "./taints.ts";
+
+const context = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined } as const;
+let ahead: number;
+/** Timers are real; what is read from it can be put forward. */
+const clock: Clock = { now: () => nodeClock.now() + ahead, monotonic: () => nodeClock.monotonic() + ahead, after: (ms, fire) => nodeClock.after(ms, fire) };
+let api: Api;
+let cluster: Cluster;
+let lifecycle: NodeLifecycle;
+let kubelets: Record<string, PretendedKubelet>;
+
+const make = (plural: string, namespace: string, body: object): Promise<unknown> => api.named("", plural)!.writes.create(namespace, { ...body }, context);
+const pod = (name: string): KubeObject | undefined => cluster.get("pods", "default", name);
+const state = (name: string): string => {
+  const one = pod(name);
+  return one === undefined ? "gone" : one.metadata.deletionTimestamp !== undefined ? "terminating" : isReady(one) ? "ready" : "not ready";
+};
+const taints = (node: string): string[] =>
+  taintsOf(cluster.get("nodes", "", node)!).map(({ key, effect }) => `${String(key).split("/").at(-1)}:${String(effect)}`);
+
+/** Time goes by in steps of ten seconds, with the kubelets of these nodes at work. */
+async function pass(seconds: number, ...alive: string[]): Promise<void> {
+  for (let left = seconds; left > 0; left -= 10) {
+    ahead += 10_000;
+    for (const worker of [...alive.map((name) => kubelets[name]!), lifecycle]) {
+      await worker.sync();
+      await cluster.settle();
+    }
+  }
+}
+
+beforeEach(async () => {
+  let uid = 0;
+  ahead = 0;
+  const store = new MemoryStore();
+  const around = { root: "/registry", transformerFor: noEncryption, eventTtl: 3600, watchCache: false, ips: new ClusterIps("10.96.0.0/24") };
+  api = new Api({ ...around, store, kinds: plainKinds, clock, draw: () => 0.5, newUid: () => `uid-${++uid}`, log: () => undefined });
+  cluster = new Cluster(
+    api,
+    clock,
+    () => 0.5,
+    () => undefined,
+    () => undefined,
+  );
+  lifecycle = new NodeLifecycle(cluster);
+  kubelets = Object.fromEntries(["m1", "m2"].map((name) => [name, new PretendedKubelet(cluster, { name, address: "127.0.0.1" })]));
+  for (const name of ["default", "kube-node-lease"]) await make("namespaces", "", { metadata: { name } });
+  await make("serviceaccounts", "default", { metadata: { name: "default" } });
+  const unreachable = { key: "node.kubernetes.io/unreachable", operator: "Exists", effect: "NoExecute" };
+  const tolerations = { usual: [], hasty: [{ ...unreachable, tolerationSeconds: 20 }], staying: [{ operator: "Exists" }] };
+  for (const [name, own] of Object.entries(tolerations))
+    await make("pods", "default", {
+      metadata: { name },
+      spec: { nodeName: "m2", terminationGracePeriodSeconds: 30, containers: [{ name: "c" }], tolerations: own },
+    });
+  cluster.start();
+  await expect.poll(() => cluster.filled).toBe(true);
+  await pass(30, "m1", "m2");
+});
+afterEach(() => cluster.close());
+
+const states = (): string[] => ["usual", "hasty", "staying"].map(state);
+
+it("the pods of a silent node are not ready at once, and are deleted when their tolerations end; they are gone with the node", async () => {
+  expect([taints("m2"), states()]).toEqual([[], ["ready", "ready", "ready"]]);
+  await pass(60, "m1");
+  expect([taints("m2"), states()]).toEqual([
+    ["unreachable:NoSchedule", "unreachable:NoExecute"],
+    ["not ready", "not ready", "not ready"],
+  ]);
+  await pass(40, "m1");
+  expect(states()).toEqual(["not ready", "terminating", "not ready"]);
+  await pass(280, "m1");
+  expect(states()).toEqual(["terminating", "terminating", "not ready"]);
+  await cluster.remove("", "nodes", cluster.get("nodes", "", "m2")!, "test");
+  await pass(70, "m1");
+  expect(states()).toEqual(["gone", "gone", "gone"]);
+});
+
+it("a node that comes back in time loses its taints, and keeps the pods that had waited", async () => {
+  await pass(200, "m1");
+  await pass(200, "m1", "m2");
+  expect([taints("m2"), states()]).toEqual([[], ["ready", "gone", "ready"]]);
+});
+
+it("nothing is evicted while no node at all is heard", async () => {
+  await pass(400);
+  expect([taints("m2"), states()]).toEqual([["unreachable:NoSchedule"], ["not ready", "not ready", "not ready"]]);
+});
+
+it("a taint that somebody sets sends away at once who does not put up with it", async () => {
+  const spec = { taints: [{ key: "maintenance", effect: "NoExecute" }] };
+  await cluster.change("", "nodes", cluster.get("nodes", "", "m2")!, "", "test", (found) => ({ ...found, spec }));
+  await pass(20, "m1", "m2");
+  expect([taints("m2"), states()]).toEqual([["maintenance:NoExecute"], ["gone", "gone", "ready"]]);
+});

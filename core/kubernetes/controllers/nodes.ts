@@ -1,0 +1,108 @@
+/**
+ * The life of nodes (kubernetes pkg/controller/nodelifecycle, tainteviction, podgc). One whose lease is not renewed is not known to be ready, nor
+ * are its pods; it gets taints, and pods that do not put up with them are deleted. They are gone only when its kubelet says so, or the node is.
+ */
+import type { KubeObject } from "../schema/index.ts";
+import { conditionOf, isReady, withStatusCondition } from "../server/conditions.ts";
+import { at, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
+import { isMirror, NOT_READY } from "../server/strategies.ts";
+import type { Cluster } from "./cluster.ts";
+import { isActive } from "./pods.ts";
+import { patienceMs, taintsOf } from "./taints.ts";
+
+export const NODE_LEASES = "kube-node-lease";
+/** kubelet's own default. */
+export const NODE_LEASE_S = 40;
+/** How long the pods of a node that is gone are left: it may only be registering anew. */
+const ORPHANED_MS = 40_000;
+
+const NAME = "node-controller";
+const EVICTOR = "taint-eviction-controller";
+const SILENT = { status: "Unknown", reason: "NodeStatusUnknown", message: "Kubelet stopped posting node status." };
+const NEVER_HEARD = { status: "Unknown", reason: "NodeStatusNeverUpdated", message: "Kubelet never posted node status." };
+const UNREACHABLE: JsonMap = { key: "node.kubernetes.io/unreachable", effect: "NoSchedule" };
+const UNSCHEDULABLE: JsonMap = { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" };
+
+export const isSilent = (node: KubeObject): boolean => conditionOf(node, "Ready")?.["status"] === "Unknown";
+
+/** The taints that follow from a node's state, behind those that somebody else has set. @param evicts pods are to leave a node that is not ready */
+function wantedTaints(node: KubeObject, evicts: boolean, now: string): JsonMap[] {
+  const taints = taintsOf(node);
+  const isOurs = ({ key, effect }: JsonMap): boolean =>
+    key === UNSCHEDULABLE["key"] ? effect === "NoSchedule" : (key === NOT_READY["key"] || key === UNREACHABLE["key"]) && effect !== "PreferNoSchedule";
+  const wanted = taints.filter((one) => !isOurs(one));
+  if (!isReady(node)) {
+    const taint = isSilent(node) ? UNREACHABLE : NOT_READY;
+    const since = taints.find(({ key, effect }) => key === taint["key"] && effect === "NoExecute")?.["timeAdded"];
+    wanted.push(taint);
+    if (evicts && conditionOf(node, "Ready") !== undefined) wanted.push({ ...taint, effect: "NoExecute", timeAdded: since ?? now });
+  }
+  return at(node, "spec.unschedulable") === true ? [...wanted, UNSCHEDULABLE] : wanted;
+}
+
+/** Times are those of its own clock, from when it first saw a thing: the clocks of hosts differ. */
+export class NodeLifecycle {
+  private readonly heard = new Map<string, { readonly renewed: string; readonly at: number }>();
+  /** pods that have to leave, by uid */
+  private doomed = new Map<string, number>();
+
+  constructor(private readonly cluster: Cluster) {}
+
+  /** @returns ms until a pod has to leave */
+  async sync(): Promise<number> {
+    const { cluster } = this;
+    // where no node is heard the fault is more likely here than with all of them, and there is nowhere to go
+    const evicts = cluster.all("nodes").some(isReady);
+    for (const node of cluster.all("nodes")) {
+      await this.listenTo(node);
+      if (sameJson(taintsOf(node), wantedTaints(node, evicts, cluster.now()))) continue;
+      await cluster.change("", "nodes", node, "", NAME, (found) => ({
+        ...found,
+        spec: { ...(at(found, "spec") as JsonMap), taints: wantedTaints(found, evicts, cluster.now()) },
+      }));
+    }
+    const before = this.doomed;
+    this.doomed = new Map();
+    let next = Infinity;
+    for (const pod of cluster.all("pods"))
+      if (textAt(pod, "spec.nodeName") !== "") next = Math.min(next, await this.lookAt(pod, before.get(pod.metadata.uid!)));
+    return next;
+  }
+
+  private async listenTo(node: KubeObject): Promise<void> {
+    const { cluster } = this;
+    const name = node.metadata.name!;
+    const renewed = textAt(cluster.get("leases", NODE_LEASES, name), "spec.renewTime");
+    const now = cluster.clock.monotonic();
+    const known = this.heard.get(name);
+    if (known?.renewed !== renewed) this.heard.set(name, { renewed, at: now });
+    else if (now - known.at > NODE_LEASE_S * 1000 && !isSilent(node)) {
+      const words = listAt(node, "status.conditions").length === 0 ? NEVER_HEARD : SILENT;
+      await cluster.change("", "nodes", node, "status", NAME, (found) => withStatusCondition(found, { type: "Ready", ...words }, cluster.now()));
+      await cluster.tell(node, "Normal", "NodeNotReady", `Node ${name} status is now: NodeNotReady`, NAME);
+    }
+  }
+
+  /** @param since when it was first seen that it has to leave @returns ms until it does */
+  private async lookAt(pod: KubeObject, since = this.cluster.clock.monotonic()): Promise<number> {
+    const { cluster } = this;
+    const node = cluster.get("nodes", "", textAt(pod, "spec.nodeName"));
+    if (node !== undefined && isSilent(node) && isReady(pod) && !isMirror(pod)) {
+      await cluster.change("", "pods", pod, "status", NAME, (found) => withStatusCondition(found, { type: "Ready", status: "False" }, cluster.now()));
+      await cluster.tell(pod, "Warning", "NodeNotReady", "Node is not ready", NAME);
+    }
+    const patience = node === undefined ? ORPHANED_MS : isActive(pod) && !isMirror(pod) ? patienceMs(pod, node) : Infinity;
+    if (patience === Infinity) return Infinity;
+    const left = since + patience - cluster.clock.monotonic();
+    this.doomed.set(pod.metadata.uid!, since);
+    if (left > 0) return left;
+    if (node === undefined) await cluster.remove("", "pods", pod, "pod-garbage-collector", { grace: 0 });
+    else {
+      const target = { type: "DisruptionTarget", status: "True", reason: "DeletionByTaintManager", message: "Taint manager: deleting due to NoExecute taint" };
+      await cluster.tell(pod, "Normal", "TaintManagerEviction", `Marking for deletion Pod ${pod.metadata.namespace!}/${pod.metadata.name!}`, EVICTOR);
+      await cluster.change("", "pods", pod, "status", EVICTOR, (found) => withStatusCondition(found, target, cluster.now()));
+      await cluster.remove("", "pods", pod, EVICTOR);
+    }
+    return Infinity;
+  }
+}

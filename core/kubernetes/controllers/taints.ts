@@ -1,0 +1,25 @@
+/** Taints of nodes, and what pods put up with. Pure. */
+import type { KubeObject } from "../schema/index.ts";
+import { isMap, type JsonMap, listAt, numberAt, textAt } from "../server/kube-object.ts";
+
+export const taintsOf = (node: KubeObject): JsonMap[] => listAt(node, "spec.taints").filter(isMap);
+
+/** The first of a pod's tolerations that is about this taint. */
+export function tolerationOf(pod: KubeObject, taint: JsonMap): JsonMap | undefined {
+  return listAt(pod, "spec.tolerations")
+    .filter(isMap)
+    .find((one) => {
+      if (textAt(one, "effect") !== "" && one["effect"] !== taint["effect"]) return false;
+      if (textAt(one, "key") === "") return one["operator"] === "Exists";
+      return one["key"] === taint["key"] && (one["operator"] === "Exists" || textAt(one, "value") === textAt(taint, "value"));
+    });
+}
+
+/** How long a pod may stay on a node with its taints of the effect NoExecute, ms; Infinity: for ever. */
+export function patienceMs(pod: KubeObject, node: KubeObject): number {
+  const limits = taintsOf(node)
+    .filter(({ effect }) => effect === "NoExecute")
+    .map((taint) => tolerationOf(pod, taint))
+    .map((toleration) => (toleration === undefined ? 0 : numberAt(toleration, "tolerationSeconds", Infinity) * 1000));
+  return Math.max(0, Math.min(...limits));
+}

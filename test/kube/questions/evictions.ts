@@ -1,0 +1,44 @@
+/** Evictions against budgets whose counts are set by hand, as no controller runs. */
+import { MERGE, type Question } from "./question.ts";
+
+const PODS = "/api/v1/namespaces/shop/pods";
+const BUDGETS = "/apis/policy/v1/namespaces/shop/poddisruptionbudgets";
+const labels = { evicted: "soon" };
+
+const status = (path: string, value: object): Question => ({ method: "PATCH", path: `${path}/status`, type: MERGE, body: { status: value } });
+const budget = (name: string): Question => ({
+  method: "POST",
+  path: BUDGETS,
+  body: { metadata: { name }, spec: { minAvailable: 2, selector: { matchLabels: labels } } },
+});
+const counts = (currentHealthy: number, disruptionsAllowed: number): Question =>
+  status(`${BUDGETS}/first`, { observedGeneration: 1, expectedPods: 4, desiredHealthy: 2, currentHealthy, disruptionsAllowed });
+
+function pod(name: string, ready?: "True" | "False"): Question[] {
+  const made: Question = { method: "POST", path: PODS, body: { metadata: { name, labels }, spec: { nodeName: "n", containers: [{ name: "c", image: "i" }] } } };
+  return ready === undefined ? [made] : [made, status(`${PODS}/${name}`, { phase: "Running", conditions: [{ type: "Ready", status: ready }] })];
+}
+
+/** With what is left of the pod and of the budget. */
+const evict = (name: string, query = "", named = name): Question[] => [
+  { method: "POST", path: `${PODS}/${name}/eviction${query}`, body: { apiVersion: "policy/v1", kind: "Eviction", metadata: { name: named } } },
+  { method: "GET", path: `${PODS}/${name}` },
+  { method: "GET", path: `${BUDGETS}/first` },
+];
+
+export const EVICTIONS: readonly Question[] = [
+  ...["a", "b", "c"].flatMap((name) => pod(name, "True")),
+  ...pod("unready", "False"),
+  ...pod("pending"),
+  budget("first"),
+  ...evict("a"),
+  ...evict("a", "", "b"),
+  ...evict("nobody"),
+  counts(1, 0),
+  ...["a", "unready", "pending"].flatMap((name) => evict(name)),
+  counts(4, 2),
+  ...evict("a", "?dryRun=All"),
+  ...["unready", "a", "a", "b", "c"].flatMap((name) => evict(name)),
+  budget("second"),
+  ...evict("c"),
+];
