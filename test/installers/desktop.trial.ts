@@ -83,8 +83,8 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
   });
 
   it.each([
-    ["etcd", ["--version"], /^etcd Version: 3\.6\./],
-    ["etcdctl", ["version"], /^etcdctl version: 3\.6\./],
+    ["etcd", ["--version"], /^etcd Version: 3\.7\./],
+    ["etcdctl", ["version"], /^etcdctl version: 3\.7\./],
     ["etcdutl", ["snapshot", "status", "my snapshot.db"], /^[0-9a-f]+, 2, /],
   ])("has %s without node", async (name, args, says) => {
     const { command, commands } = installed;

@@ -32,7 +32,7 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
 
   it.each(["etcd", "etcdctl", "etcdutl"])("brings %s to whoever asks", (name) => {
     const words = name === "etcd" ? ["--version"] : ["version"];
-    expect(npm("npx", ["-p", "quorum-lab", name, ...words], folder, home)).toMatch(/version: 3\.6\./i);
+    expect(npm("npx", ["-p", "quorum-lab", name, ...words], folder, home)).toMatch(/version: 3\.7\./i);
   });
 
   it("has types for who imports it", () => {
