@@ -82,8 +82,8 @@ export class LabCluster implements Cluster {
   }
 
   private async serves(host: LabHostMachine): Promise<boolean> {
-    if (this.kubernetes && host.services.status("kube-apiserver").activity !== "active") return false;
-    return host.memberRuns && host.isHealthy(HEALTH_MS);
+    if (!host.memberRuns || !(await host.isHealthy(HEALTH_MS))) return false;
+    return !this.kubernetes || host.isApiserverReady(HEALTH_MS);
   }
 
   /** @throws Error that says how the members are, when it does not come about */

@@ -25,6 +25,7 @@ import { HostCertificates } from "./kubelet/host-certificates.ts";
 import { apiserverManifest, etcdManifest } from "./kubelet/manifests.ts";
 import { KubeadmHost } from "./kubelet/kubeadm-host.ts";
 import { KUBELET_PORT } from "./kubelet/kubelet-server.ts";
+import { probeFrom } from "./kubelet/probe-call.ts";
 import { Journal } from "./units/journal.ts";
 import { peerUrlOf } from "./member/member-files.ts";
 import { HostApiservers } from "./apiserver/host-apiservers.ts";
@@ -168,6 +169,12 @@ export class LabHostMachine implements ShellHost {
       if (error instanceof TlsError) return false;
       throw error;
     }
+  }
+
+  /** Its API server has made what every cluster has, such as the namespace default. It listens before that. */
+  async isApiserverReady(timeoutMs: number): Promise<boolean> {
+    const target = { way: "http", scheme: "HTTPS", host: this.address, port: this.options.own.apiserverPort, path: "/readyz" } as const;
+    return (await probeFrom(this.addressBook)(target, timeoutMs)).ok;
   }
 
   /** After files that tell etcd its addresses were changed while nothing ran. */

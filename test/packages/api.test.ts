@@ -75,6 +75,11 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
     expect(await (await fetch(`${endpoints[0]}/version`)).json()).toMatchObject({ etcdserver: "3.6.14" });
   });
 
+  it("has its namespaces as soon as it is there", async () => {
+    client = new Etcd3({ hosts: (await start({ members: 1, kubernetes: true })).endpoints });
+    expect(await client.getAll().prefix("/registry/namespaces/").keys()).toContain("/registry/namespaces/default");
+  });
+
   it("names a member that is not there", async () => {
     await expect((await start({ members: 1 })).kill("m2")).rejects.toThrow("no host is called m2");
   });

@@ -3,12 +3,15 @@ import { get as getHttp } from "node:http";
 import { get as getHttps } from "node:https";
 import { connect } from "node:net";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
-import type { ProbeAnswer, ProbeCall } from "./prober.ts";
+import type { ProbeAnswer } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
 
 const BODY_CHARS_MAX = 1024;
 
-export function probeFrom(book: AddressBook): ProbeCall {
+/** What a probe asks for, and where. */
+type Target = Pick<Probe, "way" | "scheme" | "host" | "port" | "path">;
+
+export function probeFrom(book: AddressBook): (probe: Target, timeoutMs: number) => Promise<ProbeAnswer> {
   return (probe, timeoutMs) => {
     const at = book.resolve({ host: probe.host, port: probe.port });
     if (probe.way === "http") return httpProbe(probe, at, timeoutMs);
@@ -19,7 +22,7 @@ export function probeFrom(book: AddressBook): ProbeCall {
 }
 
 /** Any answer from 200 to 399 is good (pkg/probe/http). */
-function httpProbe(probe: Probe, at: { readonly host: string; readonly port: number }, timeoutMs: number): Promise<ProbeAnswer> {
+function httpProbe(probe: Target, at: { readonly host: string; readonly port: number }, timeoutMs: number): Promise<ProbeAnswer> {
   const url = `${probe.scheme.toLowerCase()}://${probe.host}:${probe.port}${probe.path}`;
   const options = {
     host: at.host,
@@ -52,7 +55,7 @@ function httpProbe(probe: Probe, at: { readonly host: string; readonly port: num
   });
 }
 
-function tcpProbe(probe: Probe, at: { readonly host: string; readonly port: number }, timeoutMs: number): Promise<ProbeAnswer> {
+function tcpProbe(probe: Target, at: { readonly host: string; readonly port: number }, timeoutMs: number): Promise<ProbeAnswer> {
   return new Promise((resolve) => {
     const socket = connect(at);
     const finish = (answer: ProbeAnswer): void => {
