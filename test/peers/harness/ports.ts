@@ -6,7 +6,8 @@
 import { once } from "node:events";
 import { type Server, createServer } from "node:net";
 
-const FIRST = 10_000;
+/** Above 10080, which `fetch` refuses as a bad port. */
+const FIRST = 10_100;
 const COUNT = 9000;
 
 /** Held until the end: a name in Linux's abstract name space goes away with its process. */
