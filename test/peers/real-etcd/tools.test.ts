@@ -31,8 +31,8 @@ const OF_TODAY = [
 function cells(outcome: ProgramOutcome): ProgramOutcome {
   const rows = Buffer.from(outcome.stdout, "latin1").toString().replaceAll("│", "|").split("\n");
   const stdout = rows.filter((row) => !/^(?:[┌├└]─|\+-)/.test(row)).join("\n");
-  // how full a database's pages are depends on when it was committed
-  return masked({ ...outcome, stdout: stdout.replace(/(?<="(?:leader|dbSize\w*)" ?: ?)\d+|\d+ kB|\d+%/gi, "N") });
+  // how full a database's pages are depends on when it was committed, and the length of the log on which leases have run out by now
+  return masked({ ...outcome, stdout: stdout.replace(/(?<="(?:leader|dbSize\w*|raft\w*Index)" ?: ?)\d+|\d+ kB|\d+%/gi, "N") });
 }
 
 /** Titles, commands, and flags with their types and defaults: the words about them are ours. */
