@@ -18,6 +18,7 @@ const OLD_CLIENT_PORT = 4001;
 /** Held open as long as a lab has its block of addresses, so that no other lab takes it. */
 const CLAIM_PORT = 2378;
 const BLOCKS = 40;
+const HEALTH_PORTS = [10_248, 10_257, 10_259];
 
 export interface HostAddress {
   readonly host: string;
@@ -116,6 +117,11 @@ export function metricsPort({ clientPort }: HostAddress): number {
   return clientPort === CLIENT_PORT ? METRICS_PORT : 11_000 + (clientPort % 13_000);
 }
 
+/** The same for the ports at which kubelet, controller manager and scheduler say how they are. */
+export function sidePort(host: HostAddress, usual: number): number {
+  return host.clientPort === CLIENT_PORT ? usual : 1024 + (host.clientPort % 2500) * 3 + HEALTH_PORTS.indexOf(usual);
+}
+
 /** An API server of this machine may have 6443 on all addresses: that costs a lab the number, not its addresses. */
 async function apiserverPort(address: string, before: number = APISERVER_PORT): Promise<number> {
   const server = (await listen(address, before)) ?? (await listen(address, APISERVER_PORT)) ?? (await listen(address, 0));
@@ -179,6 +185,7 @@ export function hostAddresses(self: string, plan: readonly HostAddress[], past: 
       ports[`${name}:${OLD_CLIENT_PORT}`] = one.clientPort;
       if (one.clientPort !== CLIENT_PORT) ports[`${name}:${CLIENT_PORT}`] = one.clientPort;
       if (one.clientPort !== CLIENT_PORT) ports[`${name}:${METRICS_PORT}`] = metricsPort(one);
+      if (one.clientPort !== CLIENT_PORT) for (const port of HEALTH_PORTS) ports[`${name}:${port}`] = sidePort(one, port);
       if (one.peerPort !== PEER_PORT) ports[`${name}:${PEER_PORT}`] = one.peerPort;
       if (one.apiserverPort !== APISERVER_PORT) ports[`${name}:${APISERVER_PORT}`] = one.apiserverPort;
     }

@@ -4,7 +4,7 @@ import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import { programFile } from "./shell/web/releases.ts";
 import { UnitFolder } from "./units/unit-folder.ts";
-import { furnishKubelet } from "./kubelet/kubelet-files.ts";
+import { furnishPackages } from "./kubelet/kubelet-files.ts";
 import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
 import type { Flavour } from "../lab/contract/labs.ts";
 import { clientUrlOf, CONFIG_FILE, etcdConfig, etcdUnit, type MemberPlan, PROFILE_FILE, profile } from "./member/member-files.ts";
@@ -80,7 +80,7 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
   write(tree, "/etc/hosts", ["127.0.0.1\tlocalhost", ...all.map((host) => `${host.address}\t${host.host}`)].join("\n") + "\n");
   write(tree, CONFIG_PATH, DEFAULT_CONFIG);
   if (plan.flavour === "kubeadm") {
-    furnishKubelet(tree);
+    furnishPackages(tree);
     installUnit(tree, "containerd.service", CONTAINERD);
     for (const program of programs) write(tree, `/usr/local/bin/${program}`, programFile(program), 0o755);
   }

@@ -5,7 +5,7 @@ import type { ProgramIo } from "../programs/program.ts";
 import { hostAddressBook } from "../programs/host-address-book.ts";
 import type { HostAddressBook } from "../ground/platform/address-book.ts";
 import type { Clock } from "../ground/platform/clock.ts";
-import type { ApiserverWord } from "../ground/probe/apiserver-channel.ts";
+import { type ApiserverWord, PARTS_APART } from "../ground/probe/apiserver-channel.ts";
 import type { HostAddresses, LabWord, MemberWord } from "../ground/probe/channel.ts";
 import { type EtcdFiles, type HostFiles, type ProcessRow, type ShellHost, type ShellWorld, UnitError } from "./shell/world.ts";
 import { actedVersion } from "./member/acted-version.ts";
@@ -21,8 +21,10 @@ import { furnishHost, type HostPlan } from "./host-files.ts";
 import { HostScripts } from "./units/host-scripts.ts";
 import { HostTree } from "./files/host-tree.ts";
 import { impossibleFaults } from "./impossible-faults.ts";
-import { HostCertificates } from "./kubelet/host-certificates.ts";
-import { apiserverManifest, etcdManifest } from "./kubelet/manifests.ts";
+import { ELECTED_PORTS, type ElectedName, ElectedPart } from "./control-plane/elected-part.ts";
+import type { StartInContainer } from "./kubelet/container-runtime.ts";
+import { withHostsFile } from "./hosts-file.ts";
+import { KUBERNETES_VARIABLE } from "../ground/platform/kubernetes-versions.ts";
 import { KubeadmHost } from "./kubelet/kubeadm-host.ts";
 import { KUBELET_PORT } from "./kubelet/kubelet-server.ts";
 import { probeFrom } from "./kubelet/probe-call.ts";
@@ -75,7 +77,7 @@ export interface HostPki {
   kubernetes(tree: HostTree, host: HostAddress): void;
 }
 
-const PROGRAM_FILES = /\/(etcd|kube-apiserver)$/;
+const PROGRAM_FILES = /\/(etcd|kube-apiserver|kubelet|containerd)$/;
 
 export class LabHostMachine implements ShellHost {
   readonly name: string;
@@ -115,10 +117,10 @@ export class LabHostMachine implements ShellHost {
     const { own, folder, clock } = options;
     this.name = own.host;
     this.address = own.address;
-    this.addressBook = hostAddressBook(options.addresses);
     const root = join(folder, "hosts", own.host);
     mkdirSync(root, { recursive: true });
     this.files = new HostTree(root);
+    this.addressBook = withHostsFile(hostAddressBook(options.addresses), this.files);
     this.owners = openOwners(this.files, join(folder, "owners", `${own.host}.jsonl`));
     const isOld = retireWatcherUnit(this.files);
     furnishHost(this.files, options.plan);
@@ -291,8 +293,8 @@ export class LabHostMachine implements ShellHost {
     return this.inForeground("kube-apiserver", io, (onOutput) => this.startApiserver(["kube-apiserver", ...io.argv], {}, io.cwd, onOutput));
   }
 
-  notifyReady({ env }: ProgramIo): void {
-    asUser(ROOT, () => this.scripts.notify(Number(env["SYSTEMD_EXEC_PID"])));
+  notifyReady({ env }: ProgramIo, ports?: readonly number[]): void {
+    asUser(ROOT, () => this.scripts.notify(Number(env["SYSTEMD_EXEC_PID"]), ports));
   }
 
   private async inForeground(
@@ -384,18 +386,6 @@ export class LabHostMachine implements ShellHost {
     return this.kubeadm?.desk;
   }
 
-  get kubeadmCertificates(): HostCertificates | undefined {
-    return this.kubeadm === undefined ? undefined : new HostCertificates(this.files, () => this.options.clock.now());
-  }
-
-  get kubeadmManifest(): ShellHost["kubeadmManifest"] {
-    const { own, plan } = this.options;
-    const { etcd } = plan.member;
-    return this.kubeadm === undefined
-      ? undefined
-      : (pod) => (pod === "etcd" ? etcdManifest({ own, cluster: [own], state: "new", etcd }) : apiserverManifest(own));
-  }
-
   /** Flags of an etcd with paths as the host sees them. */
   private settingsFor(command: readonly string[], environment: Readonly<Record<string, string>>, cwd: string, tree: HostFiles): ReadonlyMap<string, string> {
     const settings = settingsOf(command.slice(1), environment, tree, cwd);
@@ -417,13 +407,35 @@ export class LabHostMachine implements ShellHost {
       tree: this.files,
       addressBook: this.addressBook,
       clock: this.options.clock,
-      startEtcd: (command, environment, cwd, tree, onOutput) => this.startEtcd(command, environment, cwd, onOutput, tree),
-      startApiserver: (command, environment, cwd, tree, onOutput) => this.startApiserver(command, environment, cwd, onOutput, tree),
+      startProgram: (...start) => this.startInContainer(...start),
       onMemberLine: (text) => this.memberLog.add("etcd.service", this.etcd?.pid ?? 0, text),
       memberRuns: () => this.memberRuns,
-      kubeletRuns: () => this.services.loaded().some((one) => one.name === "kubelet.service" && one.activity === "active"),
+      runs: (unit) =>
+        this.services
+          .loaded()
+          .some(({ name, activity }) => name === `${unit}.service` && (activity === "active" || (unit === "containerd" && activity === "activating"))),
       world: this.options.world,
     });
+  }
+
+  private startInContainer(...[command, environment, cwd, tree, onOutput]: Parameters<StartInContainer>): RunningService {
+    const name = command[0]!.split("/").at(-1)!;
+    if (name === "etcd") return this.startEtcd(command, environment, cwd, onOutput, tree);
+    if (name === "kube-apiserver" || this.kubernetesOwn(name) !== undefined) return this.startApiserver(command, environment, cwd, onOutput, tree);
+    const { name: host, addressBook: book } = this;
+    const part = { name: name as ElectedName, args: command.slice(1), version: environment[KUBERNETES_VARIABLE]!, host, tree, book, clock: this.options.clock };
+    return this.scripts.run(
+      command,
+      [ELECTED_PORTS[part.name]],
+      (pid) => new ElectedPart({ ...part, pid, write: (line) => onOutput(Buffer.from(`${line}\n`), "err") }),
+    );
+  }
+
+  /** Where the lab has been given Kubernetes' own API server: that, or the program of this name that lies beside it. */
+  private kubernetesOwn(name: string): string | undefined {
+    const given = this.options.kubeApiserverProgram;
+    if (given === undefined || name === "kube-apiserver") return given;
+    return [join(dirname(given), name)].find((path) => existsSync(path));
   }
 
   private unitSettings(): ReadonlyMap<string, string> {
@@ -474,10 +486,11 @@ export class LabHostMachine implements ShellHost {
     tree: HostFiles = this.files,
   ): ApiserverService {
     const { etcdProgram, kubeApiserverProgram, addresses, spawnMember, onApiserverWord: onWord } = this.options;
-    const program = kubeApiserverProgram ?? join(dirname(etcdProgram), "kube-apiserver");
+    const program = this.kubernetesOwn(command[0]!.split("/").at(-1)!) ?? join(dirname(etcdProgram), "kube-apiserver");
     return this.apiservers.start(command, {
       program,
-      environment,
+      // a kubelet's host has the other parts as pods
+      environment: { ...environment, ...(this.kubeadm !== undefined && { [PARTS_APART]: "1" }) },
       cwd,
       tree,
       addresses,

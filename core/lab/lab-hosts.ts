@@ -1,9 +1,11 @@
 /** The hosts of a lab as they are before anything runs: with their files, certificates and units, at the addresses that the lab has now. */
+import { existsSync } from "node:fs";
+import { configureNetwork } from "../hosts/kubelet/pod-network.ts";
 import { type HostAddress, hostAddresses } from "../hosts/addresses.ts";
 import { KubernetesPki } from "../hosts/apiserver/kubernetes-pki.ts";
 import type { HostTree } from "../hosts/files/host-tree.ts";
 import type { HostPlan } from "../hosts/host-files.ts";
-import { furnishKubeconfigs, furnishManifests } from "../hosts/kubelet/kubelet-files.ts";
+import { furnishKubeconfigs, furnishKubelet, furnishManifests } from "../hosts/kubelet/kubelet-files.ts";
 import { type HostPki, LabHostMachine } from "../hosts/lab-host.ts";
 import { LabPki } from "../hosts/member/lab-pki.ts";
 import type { SpawnMember } from "../hosts/member/member-process.ts";
@@ -28,6 +30,8 @@ export interface HostsOptions {
   readonly original: readonly HostAddress[];
   /** from the addresses that a lab had when it was last open; undefined: it is new */
   readonly move: AddressMove | undefined;
+  /** it is of kubeadm, and from before scheduler and controller manager were pods */
+  readonly lacksParts: boolean;
   readonly clock: Clock;
   readonly etcdProgram: string;
   readonly kubeApiserverProgram?: string;
@@ -52,13 +56,20 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
   const kubernetes = new KubernetesPki(folder, now);
   const planOf = (own: HostAddress): HostPlan => hostPlan(own, options);
   const furnishKubernetes = (tree: HostTree, own: HostAddress): void => {
+    if (shape.empty === true) return;
     kubernetes.furnish(tree, own, etcd);
     const { flavour, spare, member } = planOf(own);
     if (flavour !== "kubeadm") return;
     furnishKubeconfigs(tree, own.host, (identity) => kubernetes.configFor(own, identity));
+    furnishKubelet(tree, member);
+    configureNetwork(tree, "lab");
     if (!spare) furnishManifests(tree, member);
   };
-  const pki: HostPki = { etcdFiles: etcd?.paths, etcd: (tree, own) => etcd?.furnish(tree, own), kubernetes: furnishKubernetes };
+  const pki: HostPki = {
+    etcdFiles: etcd?.paths,
+    etcd: (tree, own) => (shape.empty === true ? undefined : etcd?.furnish(tree, own)),
+    kubernetes: furnishKubernetes,
+  };
   let whole = false;
   const hosts = plan.map((own): LabHostMachine => {
     const host: LabHostMachine = new LabHostMachine({
@@ -82,7 +93,8 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
     });
     return host;
   });
-  if (move === undefined) enable(hosts.slice(0, options.founders ?? shape.voters), shape);
+  if (options.lacksParts) for (const [at, host] of hosts.entries()) addParts(host.files, planOf(plan[at]!));
+  if (move === undefined) enable(shape.empty === true ? hosts : hosts.slice(0, options.founders ?? shape.voters), shape);
   else if (!move.isNone) {
     for (const host of hosts) {
       move.apply(host.name, host.files);
@@ -93,6 +105,13 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
   }
   whole = true;
   return hosts;
+}
+
+/** For a lab of an earlier release, whose API servers did the work of these. */
+function addParts(tree: HostTree, { member }: HostPlan): void {
+  configureNetwork(tree, "lab");
+  const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some((folder) => existsSync(tree.real(`${folder}/kube-apiserver.yaml`)));
+  if (isControlPlane) furnishManifests(tree, member, ["kube-controller-manager", "kube-scheduler"]);
 }
 
 function hostPlan(own: HostAddress, { plan, shape, founders: count }: HostsOptions): HostPlan {

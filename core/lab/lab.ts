@@ -103,7 +103,9 @@ export async function createLab(options: LabOptions): Promise<Lab> {
       shape,
       usedAt: options.clock.now(),
       // a lab from before there were shapes is what it is
-      founded: known?.founded ?? (known !== undefined && known.shape === undefined),
+      // and to what an earlier release has stored in etcd nothing is added
+      founded: (lacksParts(opened) && shape.learners === 0) || (known?.founded ?? (known !== undefined && known.shape === undefined)),
+      ...(shape.flavour === "kubeadm" && { parts: true }),
     };
     let lab: Lab;
     try {
@@ -133,6 +135,8 @@ function planFor(names: readonly string[], opened: LabFile | undefined, options:
   if (opened !== undefined && blockOf(opened.original) === undefined && blockOf(opened.addresses) === undefined) return planPorts(names, preferred);
   return planAddresses(names, preferred, options.otherBlocks, options.literalAddresses !== true && options.kubeApiserverProgram === undefined);
 }
+
+const lacksParts = (file: LabFile | undefined): boolean => file?.shape?.flavour === "kubeadm" && file.parts !== true;
 
 const moveOf = ({ addresses, moving = [] }: LabFile, now: readonly HostAddress[]): AddressMove => new AddressMove([...addresses, ...moving], now);
 
@@ -218,6 +222,7 @@ export class Lab implements LabHost, CommandedLab {
         folded: plan.folded,
         original: file.original,
         move: previous === undefined ? undefined : moveOf(previous, plan.hosts),
+        lacksParts: lacksParts(previous),
         world: () => this.world,
       },
       this.hostListener(telemetry),
@@ -241,7 +246,8 @@ export class Lab implements LabHost, CommandedLab {
     });
     this.pastKeys = new PastKeys(book, this.keys);
     if (shape.auth) this.keys.assume({ name: "root", password: LAB_USERS.root });
-    if (file.founded !== true && (shape.learners > 0 || shape.auth)) this.founding = this.makeFounding(shape);
+    if (file.founded !== true && (shape.learners > 0 || shape.auth || (shape.flavour === "kubeadm" && shape.voters > 0)))
+      this.founding = this.makeFounding(shape);
     this.registry = new Registry({
       clock,
       client: () => this.keys.connection,
@@ -278,7 +284,7 @@ export class Lab implements LabHost, CommandedLab {
     this.founding?.begin();
   }
 
-  /** Resolves when learners have joined and auth is on, where the lab is to have them; with false when that does not come about in time. */
+  /** Resolves when learners have joined, auth is on and kubeadm has done its part, where the lab is to have them; with false when that does not come about in time. */
   async whenFounded(timeoutMs: number): Promise<boolean> {
     return this.founding === undefined || this.founding.within(timeoutMs);
   }
@@ -413,6 +419,7 @@ export class Lab implements LabHost, CommandedLab {
       voters: this.hosts.slice(0, shape.voters),
       learners: this.hosts.slice(shape.voters, shape.voters + shape.learners),
       auth: shape.auth,
+      world: () => this.world,
       client: () => this.keys.connection,
       clock: this.options.clock,
       note: (host, text, tone) => this.note({ host, kind: "membership", text, tone }),

@@ -72,6 +72,7 @@ export const labsText = {
     auth: ["Three with users", "root, and app for the keys below /app/"],
     "flags-3.4": ["Flags as in 3.4", "On the unit's command line, no file"],
     "from-nothing": ["Three empty hosts", "No etcd set up: make HA from nothing"],
+    "empty-hosts": ["Five hosts for kubeadm", "Packages only: kubeadm init and join are yours"],
     kubernetes: ["Kubernetes control plane", "An API server on each host, as units of systemd"],
     kubeadm: ["kubeadm control plane", "etcd and API server as static pods of a kubelet"],
   } satisfies Record<LabTemplate["id"], readonly [string, string]>,

@@ -100,7 +100,15 @@ export class DrillRun {
       ...(options.otherBlocks !== undefined && { otherBlocks: options.otherBlocks }),
       name: options.name,
       members: hosts,
-      shape: { ...PLAIN_SHAPE, voters: hosts, tls, etcd: usualEtcd(flavour), flavour, kubernetes },
+      shape: {
+        ...PLAIN_SHAPE,
+        voters: hosts,
+        tls,
+        etcd: usualEtcd(flavour),
+        flavour,
+        kubernetes,
+        ...(flavour === "kubeadm" && members === 0 && { voters: 0, spare: hosts, empty: true }),
+      },
       founders: members,
       version: options.version,
       clock: options.clock,
@@ -264,6 +272,7 @@ export class DrillRun {
     if (drill.members > 0 && !(await lab.waitForLeader(LEADER_MS, signal))) throw new DrillSetupError(drill.name, "the cluster does not serve");
     await this.membersUp(signal);
     if (drill.kubernetes) await this.apiserversUp(signal);
+    if (!(await lab.whenFounded(LEADER_MS))) throw new DrillSetupError(drill.name, "kubeadm has not come to its end");
     if (drill.writes > 0) {
       step("workload");
       this.writer = new Writer({ clients: lab.hosts.map(clientOf), perSecond: drill.writes, clock: this.options.clock, ledger: this.ledger });

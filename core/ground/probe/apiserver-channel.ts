@@ -4,6 +4,9 @@
  * objects, only their keys. An API server that nobody started this way has no channel and pays nothing for it.
  */
 
+/** In the environment of an API server whose host runs scheduler, controller manager and kubelet by themselves. */
+export const PARTS_APART = "QUORUM_LAB_PARTS_APART";
+
 /** From the API server to the lab. */
 export type ApiserverWord = ApiserverHello | ApiserverBatch;
 
@@ -70,7 +73,7 @@ export interface RequestFact extends ObjectName {
   readonly id: number;
   readonly at: number;
   readonly ms: number;
-  /** "http": from outside; "controller": from a controller of this process */
+  /** "http": from outside; "controller": from a controller, scheduler or kubelet, in this process or not */
   readonly from: "http" | "controller";
   /** get, list, create, update, patch, delete, deletecollection; get where it is no resource */
   readonly verb: string;
@@ -78,6 +81,12 @@ export interface RequestFact extends ObjectName {
   /** path and query; "" of a controller */
   readonly uri: string;
   readonly user: string;
+  /** how the server knew the user: "client certificate", "token", ...; absent of its own controllers */
+  readonly knownBy?: string;
+  /** the binding and role, or whatever else let it in; absent where it was refused or nobody was asked */
+  readonly allowedBy?: string;
+  /** admission plugins and webhooks that changed the object */
+  readonly admitted?: readonly string[];
   /** the User-Agent, or the controller's name */
   readonly agent: string;
   /** what kubectl says of itself: Kubectl-Command ("kubectl scale") and Kubectl-Session, which is one for all requests of one command */

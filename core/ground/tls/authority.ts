@@ -1,12 +1,24 @@
 /**
- * A certificate authority small enough for a lab: ECDSA on P-256, written with node:crypto alone (RFC 5280). What it issues
- * is accepted by Go's crypto/x509 and by OpenSSL.
+ * A certificate authority small enough for a lab, written with node:crypto alone (RFC 5280). What it issues is accepted by Go's
+ * crypto/x509 and by OpenSSL.
  */
-import { createHash, createPrivateKey, generateKeyPairSync, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
-import { attributeType, derName } from "./distinguished-name.ts";
-import { type Extension, PURPOSE, alternativeNames, authorityKeyId, basicConstraints, extendedKeyUsage, keyUsage, subjectKeyId } from "./extensions.ts";
+import { createHash, createPrivateKey, generateKeyPair, generateKeyPairSync, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
+import { promisify } from "node:util";
+import { partsOf, subjectKeyIdOf } from "./certificate-parts.ts";
+import {
+  EXTENSION,
+  type Extension,
+  PURPOSE,
+  alternativeNames,
+  authorityKeyId,
+  basicConstraints,
+  extendedKeyUsage,
+  keyUsage,
+  subjectKeyId,
+} from "./extensions.ts";
+import { subjectName } from "./requests.ts";
 import { generalName, pem } from "./self-signed.ts";
-import { signCertificate, signerOf } from "./signed.ts";
+import { type CertificateBody, signCertificate, signerOf, type SigningRequest } from "./signed.ts";
 
 const DAY_MS = 86_400_000;
 const USAGE = { server: PURPOSE.serverAuth, client: PURPOSE.clientAuth } as const;
@@ -15,11 +27,16 @@ const USAGE = { server: PURPOSE.serverAuth, client: PURPOSE.clientAuth } as cons
 export interface PrivateKey {
   readonly key: KeyObject;
   readonly publicKey: KeyObject;
-  /** "EC PRIVATE KEY" */
+  /** "EC PRIVATE KEY" or "RSA PRIVATE KEY" */
   readonly pem: string;
 }
 
-export interface CertificateRequest {
+export interface Validity {
+  readonly notBefore: Date;
+  readonly notAfter: Date;
+}
+
+export interface CertificateRequest extends Validity {
   readonly name: string;
   /** O of the subject, which Kubernetes reads as groups; absent: none */
   readonly organizations?: readonly string[];
@@ -27,22 +44,24 @@ export interface CertificateRequest {
   /** names and addresses that it is valid for */
   readonly hosts: readonly string[];
   readonly usages: readonly (keyof typeof USAGE)[];
-  readonly notBefore: Date;
-  readonly notAfter: Date;
 }
 
+/** ECDSA on P-256, which is made at once. */
 export function newPrivateKey(): PrivateKey {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   return { key: privateKey, publicKey, pem: privateKey.export({ type: "sec1", format: "pem" }).toString() };
 }
 
+export async function newRsaKey(bits: number): Promise<PrivateKey> {
+  const { publicKey, privateKey } = await promisify(generateKeyPair)("rsa", { modulusLength: bits });
+  return { key: privateKey, publicKey, pem: privateKey.export({ type: "pkcs1", format: "pem" }).toString() };
+}
+
 /** From a day before `now`, because clocks differ, for so many days. */
-export function validity(now: Date, days: number): { readonly notBefore: Date; readonly notAfter: Date } {
+export function validity(now: Date, days: number): Validity {
   return { notBefore: new Date(now.getTime() - DAY_MS), notAfter: new Date(now.getTime() + days * DAY_MS) };
 }
 
-const subjectName = (name: string, organizations: readonly string[] = []): Buffer =>
-  derName([...organizations.map((value) => ({ type: attributeType("O")!, value })), { type: attributeType("CN")!, value: name }]);
 /** Of the whole key, as the authorities of all labs have it. */
 const keyId = (key: KeyObject): Buffer =>
   createHash("sha1")
@@ -56,52 +75,65 @@ export class Authority {
     /** PEM of its private key */
     readonly keyPem: string,
     private readonly key: KeyObject,
-    private readonly publicKey: KeyObject,
-    private readonly name: string,
+    private readonly own: X509Certificate,
   ) {}
 
-  static make(name: string, now: Date, days: number): Authority {
-    const own = newPrivateKey();
-    const extensions = [basicConstraints(true, true), keyUsage(["keyCertSign", "cRLSign"], true), subjectKeyId(keyId(own.publicKey))];
-    const certificate = signed({ subject: name, issuer: name, publicKey: own.publicKey, ...validity(now, days), extensions }, own.key);
-    return new Authority(certificate, own.pem, own.key, own.publicKey, name);
+  /** @param names that its certificate has beside its subject */
+  static make(name: string, now: Date, days: number, own = newPrivateKey(), names: readonly string[] = []): Authority {
+    const extensions = [basicConstraints(true, true), keyUsage(["keyCertSign", "cRLSign"], true), subjectKeyId(keyId(own.publicKey)), ...namesOf(names)];
+    const subject = subjectName({ name, organizations: [] });
+    return Authority.of(signed({ subject, issuer: subject, publicKey: own.publicKey, ...validity(now, days), extensions }, own.key), own.pem);
   }
 
-  /** One that was made before. @throws where the texts are no certificate and key */
+  /** One that was made before, by whomever. @throws where the texts are no certificate and key */
   static of(certificate: string, keyPem: string): Authority {
-    const known = new X509Certificate(certificate);
-    return new Authority(certificate, keyPem, createPrivateKey(keyPem), known.publicKey, /^CN=(.*)$/m.exec(known.subject)?.[1] ?? "");
+    return new Authority(certificate, keyPem, createPrivateKey(keyPem), new X509Certificate(certificate));
+  }
+
+  /** Whether its key is that of its certificate. */
+  get isWhole(): boolean {
+    return this.own.checkPrivateKey(this.key);
   }
 
   /** Whether this authority signed that certificate. */
   issued(certificate: X509Certificate): boolean {
-    return certificate.verify(this.publicKey);
+    return certificate.verify(this.own.publicKey);
   }
 
   /** @returns PEM */
-  issue(request: CertificateRequest): string {
+  issue({ name, organizations = [], publicKey, hosts, usages, notBefore, notAfter }: CertificateRequest): string {
+    return this.leaf(subjectName({ name, organizations }), publicKey, usages, namesOf(hosts), { notBefore, notAfter });
+  }
+
+  /** What somebody asked for who keeps his key to himself. @returns PEM */
+  sign({ subject, publicKey, extensions }: SigningRequest, usage: keyof typeof USAGE, span: Validity): string {
+    return this.leaf(
+      subject,
+      publicKey,
+      [usage],
+      extensions.filter(({ oid }) => oid === EXTENSION.alternativeName),
+      span,
+    );
+  }
+
+  private leaf(subject: Buffer, publicKey: KeyObject, usages: CertificateRequest["usages"], names: readonly Extension[], span: Validity): string {
+    const own = partsOf(this.own);
+    const id = subjectKeyIdOf(own.extensions);
     const extensions = [
-      keyUsage(["digitalSignature"], true),
-      extendedKeyUsage(request.usages.map((usage) => USAGE[usage])),
-      subjectKeyId(keyId(request.publicKey)),
-      authorityKeyId(keyId(this.publicKey)),
-      ...(request.hosts.length === 0 ? [] : [alternativeNames([...new Set(request.hosts)].map(generalName))]),
+      keyUsage(publicKey.asymmetricKeyType === "rsa" ? ["digitalSignature", "keyEncipherment"] : ["digitalSignature"], true),
+      extendedKeyUsage(usages.map((usage) => USAGE[usage])),
+      subjectKeyId(keyId(publicKey)),
+      ...(id === undefined ? [] : [authorityKeyId(id)]),
+      ...names,
     ];
-    return signed({ ...request, subject: request.name, issuer: this.name, extensions }, this.key);
+    return signed({ subject, issuer: own.subject, publicKey, ...span, extensions }, this.key);
   }
 }
 
-interface ToSign {
-  readonly subject: string;
-  readonly organizations?: readonly string[];
-  readonly issuer: string;
-  readonly publicKey: KeyObject;
-  readonly notBefore: Date;
-  readonly notAfter: Date;
-  readonly extensions: readonly Extension[];
+function namesOf(hosts: readonly string[]): Extension[] {
+  return hosts.length === 0 ? [] : [alternativeNames([...new Set(hosts)].map(generalName))];
 }
 
-function signed(what: ToSign, key: KeyObject): string {
-  const names = { issuer: subjectName(what.issuer), subject: subjectName(what.subject, what.organizations) };
-  return pem("CERTIFICATE", signCertificate({ ...what, ...names, serial: randomBytes(16) }, signerOf(key)));
+function signed(what: Omit<CertificateBody, "serial">, key: KeyObject): string {
+  return pem("CERTIFICATE", signCertificate({ ...what, serial: randomBytes(16) }, signerOf(key)));
 }

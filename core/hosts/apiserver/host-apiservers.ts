@@ -1,4 +1,4 @@
-/** The kube-apiserver processes of one host: one, unless somebody starts another by hand, which then fails on its port. */
+/** The kube-apiserver processes of one host: one, unless somebody starts another by hand, which then fails on its port. Kubernetes' own scheduler and controller manager are kept here too. */
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { ProcessRow } from "../shell/world.ts";
 import { ApiserverService, type ApiserverStart } from "./apiserver-service.ts";
@@ -33,7 +33,7 @@ export class HostApiservers {
   }
 
   get runs(): boolean {
-    return this.rows.size > 0;
+    return [...this.rows.values()].some(({ command }) => /^\S*kube-apiserver/.test(command));
   }
 
   processes(): readonly ProcessRow[] {

@@ -9,8 +9,8 @@ import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import type { HostFiles } from "../shell/world.ts";
 import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
-import { AUTHORITY_DAYS, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
-import { kubeconfig, type KubeUser } from "./kubeconfig.ts";
+import { AUTHORITY_DAYS, authorityOn, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
+import { kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 
 const FOLDER = "/etc/kubernetes/pki";
 
@@ -36,8 +36,7 @@ export const ADMIN_CONFIG = "/etc/kubernetes/admin.conf";
 /** what kubectl reads where nothing else is said */
 export const ROOT_CONFIG = "/root/.kube/config";
 
-/** --service-cluster-ip-range, and its first address, which is the API server's */
-export const SERVICE_RANGE = "10.96.0.0/12";
+/** the first address of --service-cluster-ip-range, which is the API server's */
 const SERVICE_ADDRESS = "10.96.0.1";
 const SERVICE_NAMES = ["kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"];
 
@@ -98,15 +97,15 @@ export class KubernetesPki {
   configFor(host: HostAddress, identity: KubeIdentity): string {
     const { ca } = this.open();
     const own = newPrivateKey();
-    const user: KubeUser = { name: identity.name, certificate: this.issue(ca, own.publicKey, clientOf(identity)), key: own.pem };
-    return kubeconfig(`https://${host.address}:${host.apiserverPort}`, ca.certificate, user);
+    const credentials = { cert: this.issue(ca, own.publicKey, clientOf(identity)), key: own.pem };
+    return kubeconfigText("kubernetes", identity.name, { server: `https://${host.address}:${host.apiserverPort}`, ca: ca.certificate, ...credentials });
   }
 
   /** Makes the host's serving certificate good for an address that the host has got since, where it is still of this authority. */
   readdress(tree: HostFiles, address: string): void {
     // a host from before there was Kubernetes in labs, or one whose files are gone
     if (!existsSync(tree.real(KUBE_PKI.apiserverCert))) return;
-    reissue(this.open().ca, tree.real(KUBE_PKI.apiserverCert), address);
+    reissue(authorityOn(tree, KUBE_PKI.ca) ?? this.open().ca, tree.real(KUBE_PKI.apiserverCert), address);
   }
 
   private open(): Shared {

@@ -4,7 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { lstatSync, symlinkSync } from "../../ground/platform/node/links.ts";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import { ContainerError } from "../shell/containers.ts";
@@ -148,7 +148,8 @@ export class ContainerRuntime {
     mkdirSync(layer, { recursive: true });
     const own = new MountedTree(layer, mounts, tree);
     for (const folder of ["tmp", "root"]) mkdirSync(join(layer, folder));
-    for (const { path } of own.mounts) mkdirSync(join(layer, path), { recursive: true });
+    for (const { path, real } of own.mounts)
+      mkdirSync(join(layer, lstatSync(real, { throwIfNoEntry: false })?.isFile() === true ? dirname(path) : path), { recursive: true });
     const logPath = `${logFolder}/${attempt}.log`;
     const program = spec.command[0]?.split("/").at(-1) ?? "";
     const pretended = image.programs.length === 0;
@@ -252,6 +253,8 @@ export class ContainerRuntime {
   }
 
   async stopAll(graceMs: number): Promise<void> {
+    // first those that give back a lease, which they need their API server for
+    await Promise.all(this.all.filter(({ spec }) => /^kube-(scheduler|controller-manager)$/.test(spec.name)).map((one) => this.stop(one, graceMs)));
     await Promise.all(this.all.map((one) => this.stop(one, graceMs)));
   }
 

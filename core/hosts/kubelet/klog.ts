@@ -20,15 +20,18 @@ export class Klog {
     this.line("E", place, message, err === "" ? values : { err, ...values });
   }
 
-  private line(severity: "I" | "E", place: string, message: string, values: Readonly<Record<string, Value>>): void {
+  /** As those parts write that have no structured log. */
+  plain(severity: "I" | "E", place: string, text: string): void {
     const now = new Date(this.clock.now());
     const two = (value: number): string => String(value).padStart(2, "0");
     const time = `${two(now.getUTCHours())}:${two(now.getUTCMinutes())}:${two(now.getUTCSeconds())}.${String(now.getUTCMilliseconds()).padStart(3, "0")}000`;
+    this.write(`${severity}${two(now.getUTCMonth() + 1)}${two(now.getUTCDate())} ${time} ${String(this.pid).padStart(7)} ${place}] ${text}`);
+  }
+
+  private line(severity: "I" | "E", place: string, message: string, values: Readonly<Record<string, Value>>): void {
     const words = Object.entries(values).map(
       ([name, value]) => ` ${name}=${typeof value === "object" ? `[${value.map((one) => JSON.stringify(one)).join(",")}]` : JSON.stringify(value)}`,
     );
-    this.write(
-      `${severity}${two(now.getUTCMonth() + 1)}${two(now.getUTCDate())} ${time} ${String(this.pid).padStart(7)} ${place}] ${JSON.stringify(message)}${words.join("")}`,
-    );
+    this.plain(severity, place, `${JSON.stringify(message)}${words.join("")}`);
   }
 }

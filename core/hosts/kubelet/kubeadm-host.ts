@@ -13,14 +13,17 @@ import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService } from "../units/service-runner.ts";
 import { type ContainerHost, LabContainerDesk } from "./container-desk.ts";
 import { ContainerRuntime, type StartInContainer } from "./container-runtime.ts";
-import { Kubelet, readConfig } from "./kubelet.ts";
-import { KUBELET_CONFIG, KUBELET_KUBECONFIG } from "./kubelet-files.ts";
-import { ETCD_MANIFEST } from "./manifests.ts";
+import { KUBELET_CONFIG } from "../../programs/kubeadm/files/kubelet.ts";
+import { manifestPath } from "../../programs/kubeadm/files/manifests.ts";
+import { Packages } from "../shell/packages.ts";
+import { Kubelet } from "./kubelet.ts";
+import { folderIn, readConfig } from "./settings.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { probeFrom } from "./probe-call.ts";
 import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
 import { watchFolder } from "./watch-folder.ts";
 
+const ETCD_MANIFEST = manifestPath("etcd");
 /** Where the manifest of a member waits that is not to run. */
 const PARKED = "/etc/kubernetes/etcd.yaml";
 /** How long a start or a stop is waited for. */
@@ -32,12 +35,12 @@ export interface KubeadmHostOptions {
   readonly tree: HostTree;
   readonly addressBook: HostAddressBook;
   readonly clock: Clock;
-  readonly startEtcd: StartInContainer;
-  readonly startApiserver: StartInContainer;
+  readonly startProgram: StartInContainer;
   /** a line of the log of a container that is called etcd */
   readonly onMemberLine: (text: string) => void;
   readonly memberRuns: () => boolean;
-  readonly kubeletRuns: () => boolean;
+  /** whether a unit of the host does */
+  readonly runs: (unit: "kubelet" | "containerd") => boolean;
   readonly world: () => ShellWorld;
 }
 
@@ -50,8 +53,7 @@ export class KubeadmHost {
     this.runtime = new ContainerRuntime({
       tree,
       clock,
-      startProgram: (command, ...rest) =>
-        command[0]?.split("/").at(-1) === "etcd" ? options.startEtcd(command, ...rest) : options.startApiserver(command, ...rest),
+      startProgram: options.startProgram,
       onLine: (container, text) => {
         if (container === "etcd") options.onMemberLine(text);
       },
@@ -62,13 +64,12 @@ export class KubeadmHost {
   /** The kubelet as its unit starts it. */
   startKubelet(command: readonly string[], pid: number, write: (line: string) => void): RunningService {
     const { tree, addressBook, clock, host } = this.options;
-    const flag = (name: string): string | undefined =>
-      command.map((word) => new RegExp(`^--${name}=(.+)$`).exec(word)?.[1]).findLast((value) => value !== undefined);
     return new Kubelet({
-      node: flag("hostname-override") ?? host.name,
+      host: host.name,
       address: host.address,
-      config: flag("config") ?? KUBELET_CONFIG,
-      kubeconfig: flag("kubeconfig") ?? KUBELET_KUBECONFIG,
+      args: command.slice(1),
+      version: new Packages(tree).installed("kubelet").release,
+      runtimeRuns: () => this.options.runs("containerd"),
       tree,
       book: addressBook,
       clock,
@@ -131,7 +132,7 @@ export class KubeadmHost {
   }
 
   private needsKubelet(): void {
-    if (!this.options.kubeletRuns()) throw new UnitError(1, "kubelet does not run on this host: nobody would see that the manifest was moved");
+    if (!this.options.runs("kubelet")) throw new UnitError(1, "kubelet does not run on this host: nobody would see that the manifest was moved");
   }
 
   private async until(holds: () => boolean): Promise<void> {
@@ -144,7 +145,7 @@ export class KubeadmHost {
     const { tree } = this.options;
     let folder = posix.dirname(ETCD_MANIFEST);
     try {
-      folder = readConfig(readFileSync(tree.real(KUBELET_CONFIG), "utf8")).folder || folder;
+      folder = folderIn(readConfig(readFileSync(tree.real(KUBELET_CONFIG), "utf8"))) || folder;
     } catch {
       // a kubelet without a configuration does not start, which its journal says
     }

@@ -3,10 +3,14 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { HostFiles } from "../shell/world.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
-import { APISERVER_MANIFEST, apiserverManifest, ETCD_MANIFEST, etcdManifest, type EtcdPlan, MANIFESTS } from "./manifests.ts";
+import { KUBERNETES_VERSION, kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
+import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
+import { KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_KUBECONFIG, kubeletConfig, kubeletFlags } from "../../programs/kubeadm/files/kubelet.ts";
+import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../../programs/kubeadm/files/manifests.ts";
+import type { MemberPlan } from "../member/member-files.ts";
+import { archiveOf, SOURCES } from "../shell/packages.ts";
+import { preparedPlan } from "./prepared-plan.ts";
 
-export const KUBELET_CONFIG = "/var/lib/kubelet/config.yaml";
-export const KUBELET_KUBECONFIG = "/etc/kubernetes/kubelet.conf";
 const UNIT = "/usr/lib/systemd/system/kubelet.service";
 const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";
 
@@ -39,34 +43,7 @@ ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `;
 
-const CONFIG_TEXT = `apiVersion: kubelet.config.k8s.io/v1beta1
-authentication:
-  anonymous:
-    enabled: false
-  webhook:
-    cacheTTL: 0s
-    enabled: true
-  x509:
-    clientCAFile: /etc/kubernetes/pki/ca.crt
-authorization:
-  mode: Webhook
-  webhook:
-    cacheAuthorizedTTL: 0s
-    cacheUnauthorizedTTL: 0s
-cgroupDriver: systemd
-clusterDNS:
-- 10.96.0.10
-clusterDomain: cluster.local
-containerRuntimeEndpoint: unix:///var/run/containerd/containerd.sock
-fileCheckFrequency: 0s
-healthzBindAddress: 127.0.0.1
-healthzPort: 10248
-kind: KubeletConfiguration
-rotateCertificates: true
-staticPodPath: ${MANIFESTS}
-`;
-
-/** Whose kubeconfigs kubeadm writes beside admin.conf. Only the kubelet's is used here: there is no controller-manager and no scheduler of its own. */
+/** Whose kubeconfigs kubeadm writes beside admin.conf. */
 const KUBECONFIGS: readonly (readonly [string, (node: string) => KubeIdentity])[] = [
   [KUBELET_KUBECONFIG, (node) => ({ name: `system:node:${node}`, organizations: ["system:nodes"] })],
   ["/etc/kubernetes/controller-manager.conf", () => ({ name: "system:kube-controller-manager", organizations: [] })],
@@ -74,24 +51,26 @@ const KUBECONFIGS: readonly (readonly [string, (node: string) => KubeIdentity])[
   ["/etc/kubernetes/super-admin.conf", () => ({ name: "kubernetes-super-admin", organizations: ["system:masters"] })],
 ];
 
-/** Writes what is missing. */
-export function furnishKubelet(tree: HostFiles): void {
+/** What Kubernetes' packages bring, where it is missing. */
+export function furnishPackages(tree: HostFiles): void {
   put(tree, UNIT, UNIT_TEXT);
   put(tree, DROP_IN, DROP_IN_TEXT);
-  put(tree, KUBELET_CONFIG, CONFIG_TEXT);
-  put(
-    tree,
-    "/var/lib/kubelet/kubeadm-flags.env",
-    'KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///var/run/containerd/containerd.sock --pod-infra-container-image=registry.k8s.io/pause:3.10"\n',
-  );
-  mkdirSync(tree.real(MANIFESTS), { recursive: true, mode: 0o700 });
+  put(tree, `${SOURCES}/kubernetes.list`, `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${archiveOf(kubernetesMinor(KUBERNETES_VERSION))} /\n`);
+  for (const folder of [MANIFESTS, "/etc/systemd/system/kubelet.service.d", "/etc/sysctl.d", "/etc/modules-load.d"])
+    mkdirSync(tree.real(folder), { recursive: true });
+}
+
+/** What kubeadm gives the kubelet of a new host. */
+export function furnishKubelet(tree: HostFiles, member: MemberPlan): void {
+  const plan = preparedPlan(member);
+  put(tree, KUBELET_CONFIG, kubeletConfig(plan.cluster));
+  put(tree, KUBELET_FLAGS, kubeletFlags(plan, plan.node.name));
 }
 
 /** The static pods of a new control-plane host. A user who takes one away does not find it again at the next opening. */
-export function furnishManifests(tree: HostFiles, plan: EtcdPlan): void {
-  mkdirSync(tree.real("/var/lib/etcd"), { recursive: true, mode: 0o700 });
-  put(tree, ETCD_MANIFEST, etcdManifest(plan), 0o600);
-  put(tree, APISERVER_MANIFEST, apiserverManifest(plan.own), 0o600);
+export function furnishManifests(tree: HostFiles, member: MemberPlan, names: readonly StaticPodName[] = ["etcd", ...COMPONENTS]): void {
+  if (names.includes("etcd")) mkdirSync(tree.real("/var/lib/etcd"), { recursive: true, mode: 0o700 });
+  for (const name of names) put(tree, manifestPath(name), manifestOf(name, preparedPlan(member)), 0o600);
 }
 
 /** @param configFor a kubeconfig for the host's own API server with that identity's certificate */

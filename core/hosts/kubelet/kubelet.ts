@@ -1,9 +1,19 @@
 /**
- * A host's kubelet, as much of one as static pods need: it reads its manifest folder, brings about what stands there, and tells an API
- * server of it when one answers. It is no process of its own. When it stops, what it has started goes on.
+ * A host's kubelet: it reads its manifest folder, brings about what stands there, and tells an API server of it when one answers. Pods
+ * that come from the API server are pretended. It is no process of its own. When it stops, what it has started goes on.
  */
-import { readFileSync } from "node:fs";
-import { parse } from "yaml";
+import { createServer, type Server } from "node:http";
+import { userAgentOf } from "../../ground/platform/kubernetes-versions.ts";
+import { KubeClient } from "../../kubernetes/client/kube-client.ts";
+import type { Access } from "../../kubernetes/client/kubeconfig.ts";
+import { Cluster } from "../../kubernetes/controllers/cluster.ts";
+import { OuterDoor } from "../../kubernetes/controllers/outer-door.ts";
+import { PretendedPods } from "../../kubernetes/controllers/pretended/pods.ts";
+import { ApiError } from "../../kubernetes/server/api-error.ts";
+import { StartProblem } from "../control-plane/flags.ts";
+import { Bootstrap, credentialsOf } from "./credentials.ts";
+import { podNetwork } from "./pod-network.ts";
+import { type KubeletSettings, kubeletSettings } from "./settings.ts";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { ContainerDesk } from "../shell/containers.ts";
@@ -22,11 +32,12 @@ import type { ProbeCall } from "./prober.ts";
 import { fullName, type StaticPod } from "./static-pod.ts";
 
 export interface KubeletOptions {
-  readonly node: string;
+  readonly host: string;
   readonly address: string;
-  /** --config and --kubeconfig, as the host sees them */
-  readonly config: string;
-  readonly kubeconfig: string;
+  readonly args: readonly string[];
+  readonly version: string;
+  /** whether containerd does */
+  readonly runtimeRuns: () => boolean;
   readonly tree: FileTree;
   readonly book: HostAddressBook;
   readonly clock: Clock;
@@ -39,6 +50,9 @@ export interface KubeletOptions {
   readonly containers: ContainerDesk;
   readonly world: () => ShellWorld;
 }
+
+const HEALTH_PORT = 10_248;
+const BOOTSTRAP_MS = 300;
 
 export class Kubelet implements RunningService {
   readonly pid: number;
@@ -53,54 +67,90 @@ export class Kubelet implements RunningService {
   private mirrors: MirrorPods | undefined;
   private server: KubeletServer | undefined;
   private readonly statuses: PodStatuses;
+  private health: Server | undefined;
+  private client: KubeClient | undefined;
+  private cluster: Cluster | undefined;
   private over = false;
 
   constructor(private readonly options: KubeletOptions) {
-    const { clock, runtime, address, pid, write, node, tree } = options;
+    const { clock, runtime, address, pid, write } = options;
     this.ended = new Promise((resolve) => (this.finish = resolve));
     this.pid = pid;
     this.log = new Klog(write, clock, pid);
     this.statuses = new PodStatuses(runtime, address, () => clock.now());
-    let folder: string;
-    let clientCa: string;
     try {
-      ({ folder, clientCa } = readConfig(readFileSync(tree.real(options.config), "utf8")));
+      this.begin(kubeletSettings(options.args, options.tree, options.runtimeRuns()));
     } catch (error) {
-      this.fail(`failed to load kubelet config file, path: ${options.config}, error: ${tree.shownText((error as Error).message)}`);
-      return;
+      if (!(error instanceof StartProblem)) throw error;
+      this.fail(error.message);
     }
-    this.log.info("server.go:520", "Kubelet version", { kubeletVersion: "v1.32.4" });
-    this.log.info("kubelet.go:446", "Attempting to sync node with API server");
-    this.mirrors = new MirrorPods({
-      node,
-      address,
-      kubeconfig: options.kubeconfig,
-      tree,
-      book: options.book,
-      clock,
-      log: this.log,
-      statuses: this.statuses,
-      workers: () => [...this.workers.values()],
-    });
-    this.server = new KubeletServer({
-      node,
-      address,
-      clientCa,
-      tree,
-      book: options.book,
-      clock,
-      runtime,
-      log: this.log,
-      containers: options.containers,
-      world: options.world,
-    });
-    if (folder === "") {
-      this.log.info("kubelet.go:352", "Adding static pod path is left out: staticPodPath is empty");
-      return;
-    }
-    this.log.info("kubelet.go:352", "Adding static pod path", { path: folder });
-    this.folder = new ManifestFolder({ folder, tree, node, clock, log: this.log, watch: options.watch, onPods: (pods) => this.take(pods) });
+  }
+
+  private begin(settings: KubeletSettings): void {
+    const { options, log } = this;
+    const { tree, book, clock, version } = options;
+    const { folder, clientCa } = settings;
+    const node = settings.node || options.host;
+    const credentials = settings.kubeconfig === "" ? undefined : credentialsOf(settings, tree);
+    log.info("server.go:520", "Kubelet version", { kubeletVersion: version });
+    log.info(
+      "kubelet.go:446",
+      credentials === undefined ? "Kubelet is running in standalone mode, will skip API server sync" : "Attempting to sync node with API server",
+    );
+    if (credentials?.isBootstrap === true) void this.bootstrap(credentials.access, node, settings);
+    else if (credentials !== undefined) this.join(credentials.access, node, settings);
+    this.server = new KubeletServer({ ...options, node, clientCa, log });
+    this.health = createServer((_, response) => response.setHeader("connection", "close").end("ok")).unref();
+    this.health
+      .on("error", (error) => log.error("server.go:950", "Failed to start healthz server", error.message))
+      .listen(book.listenAt({ host: "127.0.0.1", port: HEALTH_PORT }));
+    if (folder === "") return log.info("kubelet.go:352", "Adding static pod path is left out: staticPodPath is empty");
+    log.info("kubelet.go:352", "Adding static pod path", { path: folder });
+    this.folder = new ManifestFolder({ folder, tree, node, clock, log, watch: options.watch, onPods: (pods) => this.take(pods) });
     this.folder.start();
+  }
+
+  private connect(access: Access): KubeClient {
+    this.client?.close();
+    return (this.client = new KubeClient(access, this.options.book, userAgentOf("kubelet", this.options.version)));
+  }
+
+  private async bootstrap(token: Access, node: string, settings: KubeletSettings): Promise<void> {
+    const { tree, clock } = this.options;
+    const bootstrap = new Bootstrap(this.connect(token), node);
+    let said = "";
+    while (!this.over) {
+      try {
+        const access = await bootstrap.step(tree, settings.kubeconfig);
+        if (access !== undefined && !this.over) return this.join(access, node, settings);
+      } catch (error) {
+        if (!(error instanceof ApiError)) throw error;
+        if (error.message !== said && !this.over)
+          this.log.error("certificate_manager.go:562", "Failed while requesting a signed certificate from the control plane", error.message);
+        said = error.message;
+      }
+      await new Promise<void>((resolve) => clock.after(BOOTSTRAP_MS, resolve));
+    }
+  }
+
+  private join(access: Access, node: string, settings: KubeletSettings): void {
+    const { options, log, statuses } = this;
+    const { tree, clock, address, version } = options;
+    const client = this.connect(access);
+    const network = podNetwork(tree, () => this.mirrors?.changed());
+    const problem = (): string => (options.runtimeRuns() ? network.networkProblem() : "container runtime is down");
+    this.mirrors = new MirrorPods({ ...settings, node, address, version, problem, client, clock, log, statuses, workers: () => [...this.workers.values()] });
+    const mirrored = { pods: { "spec.nodeName": node }, nodes: { "metadata.name": node } };
+    this.cluster = new Cluster({
+      door: new OuterDoor(client),
+      mirrored,
+      clock,
+      draw: Math.random,
+      log: (text) => log.error("reflector.go:166", "Unhandled Error", text),
+    });
+    const pods = new PretendedPods(this.cluster, { name: node, address }, network);
+    this.cluster.start();
+    this.cluster.repeat(() => pods.sync());
   }
 
   status(): string {
@@ -128,6 +178,9 @@ export class Kubelet implements RunningService {
     this.folder?.stop();
     this.mirrors?.stop();
     this.server?.close();
+    this.health?.close();
+    void this.cluster?.close();
+    this.client?.close();
     for (const worker of this.workers.values()) worker.leave();
     this.workers.clear();
     this.finish(end);
@@ -194,22 +247,4 @@ export class Kubelet implements RunningService {
       this.terminate(worker);
     }
   }
-}
-
-/** What of a KubeletConfiguration is heeded: staticPodPath, and whose certificates are let in. @throws Error in the kubelet's words */
-export function readConfig(text: string): { readonly folder: string; readonly clientCa: string } {
-  const config = parse(text) as {
-    readonly kind?: unknown;
-    readonly apiVersion?: unknown;
-    readonly staticPodPath?: unknown;
-    readonly authentication?: { readonly x509?: { readonly clientCAFile?: unknown } };
-  } | null;
-  if (config?.kind === undefined) throw new Error("failed to decode: Object 'Kind' is missing");
-  if (config.kind !== "KubeletConfiguration")
-    throw new Error(`failed to decode: no kind ${JSON.stringify(config.kind)} is registered for version ${JSON.stringify(config.apiVersion)}`);
-  const clientCa = config.authentication?.x509?.clientCAFile;
-  return {
-    folder: typeof config.staticPodPath === "string" ? config.staticPodPath.replace(/(?<=.)\/+$/, "") : "",
-    clientCa: typeof clientCa === "string" ? clientCa : "",
-  };
 }

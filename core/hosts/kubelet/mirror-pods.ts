@@ -4,16 +4,14 @@
  * (kubernetes pkg/kubelet/{kubelet_node_status,pod/mirror_client}.go).
  */
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { ApiClient, ApiError, readKubeconfig } from "./api-client.ts";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import type { FileTree } from "../files/host-tree.ts";
-import { ADMIN_CONFIG } from "../apiserver/kubernetes-pki.ts";
+import { type KubeClient, MERGE_PATCH } from "../../kubernetes/client/kube-client.ts";
+import { ApiError } from "../../kubernetes/server/api-error.ts";
 import type { Klog } from "./klog.ts";
-import { nodeStatus } from "./node-status.ts";
+import { type NodeFacts, nodeStatus } from "./node-status.ts";
 import { type PodStatuses, timeText } from "./pod-status.ts";
 import type { PodEvent, PodWorker } from "./pod-worker.ts";
-import { clusterConfiguration } from "../shell/commands/kubeadm/defaults.ts";
-import { APISERVER_IMAGE, imageNamed } from "./images.ts";
+import type { KubeletSettings } from "./settings.ts";
+import type { KubeObject } from "../../kubernetes/schema/index.ts";
 
 type Json = Record<string, unknown>;
 interface Found {
@@ -32,20 +30,14 @@ const BEAT_MS = 10_000;
 /** After a change of something, so that changes that come together are told together. */
 const SOON_MS = 150;
 /** An API server that has just begun is looked for so often. */
+const FIRST_RETRY_MS = 500;
 const RETRY_MS = 2000;
 const LEASE_S = 40;
 const EVENTS_WAITING_MAX = 50;
 const MIRROR = "kubernetes.io/config.mirror";
-/** On a node whose kubelet is one of these: nobody pretends another one for it. */
-const HOST_KUBELET = "quorum-lab/kubelet";
 
-export interface MirrorOptions {
-  readonly node: string;
-  readonly address: string;
-  /** as the host sees it */
-  readonly kubeconfig: string;
-  readonly tree: FileTree;
-  readonly book: AddressBook;
+export interface MirrorOptions extends NodeFacts, Pick<KubeletSettings, "labels" | "taints"> {
+  readonly client: KubeClient;
   readonly clock: Clock;
   readonly log: Klog;
   readonly statuses: PodStatuses;
@@ -53,7 +45,6 @@ export interface MirrorOptions {
 }
 
 export class MirrorPods {
-  private client: ApiClient | undefined;
   private timer: Timer | undefined;
   private dueAt = Infinity;
   private busy = false;
@@ -61,6 +52,8 @@ export class MirrorPods {
   private beatenAt = -Infinity;
   private nodeUid = "";
   private said = "";
+  /** as it was last told */
+  private problem: string | undefined;
   private stopWatch: (() => void) | undefined;
   private events: { readonly event: PodEvent; readonly worker: PodWorker; readonly at: number }[] = [];
   private eventCount = 0;
@@ -83,7 +76,6 @@ export class MirrorPods {
     this.over = true;
     this.timer?.cancel();
     this.stopWatch?.();
-    this.client?.close();
   }
 
   private wakeIn(ms: number): void {
@@ -99,16 +91,16 @@ export class MirrorPods {
   }
 
   private async round(): Promise<void> {
-    if (this.busy || this.over) return;
+    if (this.over) return;
+    if (this.busy) return this.wakeIn(SOON_MS);
     this.busy = true;
     let next = BEAT_MS;
     try {
-      this.client ??= new ApiClient(readKubeconfig(this.options.tree, this.options.kubeconfig), this.options.book);
-      await this.sync(this.client);
+      await this.sync(this.options.client);
       this.said = "";
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
-      next = RETRY_MS;
+      next = this.nodeUid === "" ? FIRST_RETRY_MS : RETRY_MS;
       this.failed(error);
     } finally {
       this.busy = false;
@@ -119,28 +111,26 @@ export class MirrorPods {
   private failed(error: ApiError): void {
     // an API server that is down would fill the journal with the same line
     if (!this.over && error.message !== this.said)
-      this.options.log.error("kubelet_node_status.go:107", "Unable to register node with API server", error.message, { node: this.options.node });
+      this.options.log.error(
+        "kubelet_node_status.go:107",
+        this.nodeUid === "" ? "Unable to register node with API server" : "Error updating node status, will retry",
+        error.message,
+        { node: this.options.node },
+      );
     this.said = error.message;
-    // certificates and server are read anew
-    if (error.status !== 409) {
-      this.client?.close();
-      this.client = undefined;
-      this.stopWatch?.();
-      this.stopWatch = undefined;
-    }
   }
 
-  private async sync(client: ApiClient): Promise<void> {
+  private async sync(client: KubeClient): Promise<void> {
     const { clock, node } = this.options;
-    if (clock.monotonic() - this.beatenAt >= BEAT_MS - 1000 || this.nodeUid === "") {
+    if (clock.monotonic() - this.beatenAt >= BEAT_MS - 1000 || this.options.problem() !== this.problem) {
       await this.beat(client);
       this.beatenAt = clock.monotonic();
     }
     const path = `/api/v1/pods?fieldSelector=spec.nodeName%3D${encodeURIComponent(node)}`;
-    const list = (await client.call("GET", path)) as { readonly items: readonly Found[]; readonly metadata: { readonly resourceVersion: string } };
+    const list = await client.call<{ readonly items: readonly Found[]; readonly metadata: { readonly resourceVersion: string } }>("GET", path);
     this.stopWatch ??= client.watch(
       `${path}&watch=true&resourceVersion=${list.metadata.resourceVersion}`,
-      () => this.changed(),
+      (_, pod) => void (pod.metadata.annotations?.[MIRROR] === undefined || this.changed()),
       () => {
         this.stopWatch = undefined;
         this.wakeIn(RETRY_MS);
@@ -159,7 +149,7 @@ export class MirrorPods {
     await this.tellEvents(client);
   }
 
-  private async mirror(client: ApiClient, worker: PodWorker, found: Found | undefined): Promise<void> {
+  private async mirror(client: KubeClient, worker: PodWorker, found: Found | undefined): Promise<void> {
     const { pod } = worker;
     const path = `/api/v1/namespaces/${pod.namespace}/pods`;
     let known = found;
@@ -171,157 +161,109 @@ export class MirrorPods {
     if (known === undefined) {
       const { uid: _, ...metadata } = pod.object.metadata;
       const ownerReferences = [{ apiVersion: "v1", kind: "Node", name: this.options.node, uid: this.nodeUid, controller: true }];
-      known = (await client.call("POST", path, {
-        ...pod.object,
-        metadata: {
-          ...metadata,
-          annotations: {
-            ...metadata.annotations,
-            [MIRROR]: pod.uid,
-            "kubernetes.io/config.seen": new Date(this.options.clock.now()).toISOString().replace("Z", "000000Z"),
+      known = await client.call<Found>("POST", path, {
+        body: {
+          ...pod.object,
+          metadata: {
+            ...metadata,
+            annotations: {
+              ...metadata.annotations,
+              [MIRROR]: pod.uid,
+              "kubernetes.io/config.seen": new Date(this.options.clock.now()).toISOString().replace("Z", "000000Z"),
+            },
+            ownerReferences,
           },
-          ownerReferences,
+          status: {},
         },
-        status: {},
-      })) as Found;
+      });
     }
     const status = this.options.statuses.of(worker);
     if (sameStatus(known.status, status)) return;
-    await client.call("PATCH", `${path}/${pod.name}/status`, { metadata: { uid: known.metadata.uid }, status }, "application/merge-patch+json");
+    await client.call("PATCH", `${path}/${pod.name}/status`, { body: { metadata: { uid: known.metadata.uid }, status }, type: MERGE_PATCH });
   }
 
-  private async remove(client: ApiClient, { metadata }: Found): Promise<void> {
+  private async remove(client: KubeClient, { metadata }: Found): Promise<void> {
     try {
       await client.call("DELETE", `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`, {
-        apiVersion: "v1",
-        kind: "DeleteOptions",
-        gracePeriodSeconds: 0,
-        preconditions: { uid: metadata.uid },
+        body: {
+          apiVersion: "v1",
+          kind: "DeleteOptions",
+          gracePeriodSeconds: 0,
+          preconditions: { uid: metadata.uid },
+        },
       });
     } catch (error) {
       // somebody was faster
-      if (!(error instanceof ApiError) || (error.status !== 404 && error.status !== 409)) throw error;
+      if (!(error instanceof ApiError) || (error.code !== 404 && error.code !== 409)) throw error;
     }
   }
 
-  /** The node, its status and its lease. */
-  private async beat(client: ApiClient): Promise<void> {
-    const { node, address, clock, log } = this.options;
-    const known = await orMissing(client.call("GET", `/api/v1/nodes/${node}`));
-    let found = known as
-      | { readonly metadata: { readonly uid: string; readonly annotations?: Readonly<Record<string, string>> }; readonly status?: Json }
-      | undefined;
+  /** The node, its status and its lease. A node that somebody deletes stays away until its kubelet is started again. */
+  private async beat(client: KubeClient): Promise<void> {
+    const { node, clock, log, taints } = this.options;
+    const path = `/api/v1/nodes/${node}`;
+    let found = this.nodeUid === "" ? await client.find("GET", path) : await client.call("GET", path);
     if (found === undefined) {
-      const labels = {
+      const usual = {
         "beta.kubernetes.io/arch": "amd64",
         "beta.kubernetes.io/os": "linux",
         "kubernetes.io/arch": "amd64",
         "kubernetes.io/hostname": node,
         "kubernetes.io/os": "linux",
       };
-      const annotations = {
-        [HOST_KUBELET]: "runs this node's static pods; all other pods are pretended",
-        "kubeadm.alpha.kubernetes.io/cri-socket": "unix:///var/run/containerd/containerd.sock",
+      const metadata = {
+        name: node,
+        labels: { ...usual, ...this.options.labels },
+        annotations: { "quorum-lab/kubelet": "runs this node's static pods; all other pods are pretended" },
       };
-      found = (await client.call("POST", "/api/v1/nodes", {
-        apiVersion: "v1",
-        kind: "Node",
-        metadata: { name: node, labels, annotations },
-        spec: {},
-      })) as NonNullable<typeof found>;
+      found = await client.call<KubeObject>("POST", "/api/v1/nodes", { body: { apiVersion: "v1", kind: "Node", metadata, spec: { taints } } });
       log.info("kubelet_node_status.go:78", "Successfully registered node", { node });
-      await this.markControlPlane();
-    } else if (found.metadata.annotations?.[HOST_KUBELET] === undefined) {
-      await client.call(
-        "PATCH",
-        `/api/v1/nodes/${node}`,
-        { metadata: { annotations: { [HOST_KUBELET]: "runs this node's static pods; all other pods are pretended" } } },
-        "application/merge-patch+json",
-      );
-      await this.markControlPlane();
     }
-    this.nodeUid = found.metadata.uid;
-    const now = clock.now();
-    await client.call(
-      "PATCH",
-      `/api/v1/nodes/${node}/status`,
-      { status: nodeStatus(found.status, address, node, timeText(now)) },
-      "application/merge-patch+json",
-    );
+    this.nodeUid = found.metadata.uid!;
+    const [now, problem] = [clock.now(), this.options.problem()];
     const spec = { holderIdentity: node, leaseDurationSeconds: LEASE_S, renewTime: new Date(now).toISOString().replace("Z", "000Z") };
     const leases = "/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases";
     const lease = { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: node, namespace: "kube-node-lease" }, spec };
-    if ((await orMissing(client.call("PATCH", `${leases}/${node}`, { spec }, "application/merge-patch+json"))) === undefined)
-      await client.call("POST", leases, lease);
+    if ((await client.find("PATCH", `${leases}/${node}`, { body: { spec }, type: MERGE_PATCH })) === undefined)
+      await client.call("POST", leases, { body: lease });
+    await client.call("PATCH", `${path}/status`, {
+      body: { status: nodeStatus(found["status"] as Json | undefined, this.options, timeText(now)) },
+      type: MERGE_PATCH,
+    });
+    this.problem = problem;
   }
 
-  /** What `kubeadm init` does as admin (phases mark-control-plane, upload-config): a kubelet may not give its node a role (admission plugin NodeRestriction). */
-  private async markControlPlane(): Promise<void> {
-    const { tree, book, node, log } = this.options;
-    let admin: ApiClient | undefined;
-    try {
-      admin = new ApiClient(readKubeconfig(tree, ADMIN_CONFIG), book);
-      await admin.call(
-        "PATCH",
-        `/api/v1/nodes/${node}`,
-        { metadata: { labels: { "node-role.kubernetes.io/control-plane": "" } } },
-        "application/merge-patch+json",
-      );
-      const data = { ClusterConfiguration: clusterConfiguration(imageNamed(APISERVER_IMAGE).tag) };
-      await admin.call("POST", "/api/v1/namespaces/kube-system/configmaps", {
-        apiVersion: "v1",
-        kind: "ConfigMap",
-        metadata: { name: "kubeadm-config" },
-        data,
-      });
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
-      // another node has uploaded it
-      if (error.status === 409) return;
-      log.error("kubelet_node_status.go:107", "Unable to mark the node as control-plane", error.message, { node });
-    } finally {
-      admin?.close();
-    }
-  }
-
-  private async tellEvents(client: ApiClient): Promise<void> {
+  private async tellEvents(client: KubeClient): Promise<void> {
     while (this.events.length > 0) {
       const { event, worker, at } = this.events[0]!;
       const { pod } = worker;
       const time = timeText(at);
       await client.call("POST", `/api/v1/namespaces/${pod.namespace}/events`, {
-        apiVersion: "v1",
-        kind: "Event",
-        metadata: { name: `${pod.name}.${(BigInt(Math.round(at)) * 1_000_000n + BigInt(++this.eventCount)).toString(16)}`, namespace: pod.namespace },
-        involvedObject: {
+        body: {
           apiVersion: "v1",
-          kind: "Pod",
-          name: pod.name,
-          namespace: pod.namespace,
-          uid: pod.uid,
-          ...(event.container !== "" && { fieldPath: `spec.containers{${event.container}}` }),
+          kind: "Event",
+          metadata: { name: `${pod.name}.${(BigInt(Math.round(at)) * 1_000_000n + BigInt(++this.eventCount)).toString(16)}`, namespace: pod.namespace },
+          involvedObject: {
+            apiVersion: "v1",
+            kind: "Pod",
+            name: pod.name,
+            namespace: pod.namespace,
+            uid: pod.uid,
+            ...(event.container !== "" && { fieldPath: `spec.containers{${event.container}}` }),
+          },
+          reason: event.reason,
+          message: event.message,
+          type: event.type,
+          source: { component: "kubelet", host: this.options.node },
+          reportingComponent: "kubelet",
+          reportingInstance: this.options.node,
+          firstTimestamp: time,
+          lastTimestamp: time,
+          count: 1,
         },
-        reason: event.reason,
-        message: event.message,
-        type: event.type,
-        source: { component: "kubelet", host: this.options.node },
-        reportingComponent: "kubelet",
-        reportingInstance: this.options.node,
-        firstTimestamp: time,
-        lastTimestamp: time,
-        count: 1,
       });
       this.events.shift();
     }
-  }
-}
-
-async function orMissing(call: Promise<unknown>): Promise<unknown> {
-  try {
-    return await call;
-  } catch (error) {
-    if (error instanceof ApiError && error.status === 404) return undefined;
-    throw error;
   }
 }
 

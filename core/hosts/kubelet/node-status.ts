@@ -8,14 +8,26 @@ const CONDITIONS = [
   ["Ready", "True", "KubeletReady", "kubelet is posting ready status"],
 ] as const;
 
+export interface NodeFacts {
+  readonly node: string;
+  readonly address: string;
+  readonly version: string;
+  readonly maxPods: string;
+  /** why it is not ready; "": it is */
+  problem(): string;
+}
+
 /** @param now RFC 3339 */
-export function nodeStatus(before: Json | undefined, address: string, node: string, now: string): Json {
+export function nodeStatus(before: Json | undefined, facts: NodeFacts, now: string): Json {
+  const { node, address, version, maxPods } = facts;
+  const problem = facts.problem();
   const known = Array.isArray(before?.["conditions"]) ? (before["conditions"] as Json[]) : [];
-  const conditions = CONDITIONS.map(([type, status, reason, message]) => {
+  const conditions = CONDITIONS.map((usual) => {
+    const [type, status, reason, message] = usual[0] === "Ready" && problem !== "" ? ["Ready", "False", "KubeletNotReady", problem] : usual;
     const old = known.find((one) => one["type"] === type);
     return { type, status, reason, message, lastHeartbeatTime: now, lastTransitionTime: old?.["status"] === status ? old["lastTransitionTime"] : now };
   });
-  const amounts = { cpu: "2", memory: "4Gi", pods: "110", "ephemeral-storage": "20Gi" };
+  const amounts = { cpu: "2", memory: "4Gi", pods: maxPods, "ephemeral-storage": "20Gi" };
   return {
     capacity: amounts,
     allocatable: amounts,
@@ -32,8 +44,8 @@ export function nodeStatus(before: Json | undefined, address: string, node: stri
       kernelVersion: "lab",
       osImage: "Quorum Lab (static pods are real, all other pods pretended)",
       containerRuntimeVersion: "containerd://1.7.27",
-      kubeletVersion: "v1.32.4",
-      kubeProxyVersion: "v1.32.4",
+      kubeletVersion: version,
+      kubeProxyVersion: version,
       operatingSystem: "linux",
       architecture: "amd64",
     },

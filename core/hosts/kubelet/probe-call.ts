@@ -5,6 +5,7 @@ import { connect } from "node:net";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import type { ProbeAnswer } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
+import { dialWords } from "../../ground/tls/dial-words.ts";
 
 const BODY_CHARS_MAX = 1024;
 
@@ -66,9 +67,4 @@ function tcpProbe(probe: Target, at: { readonly host: string; readonly port: num
     socket.on("connect", () => finish({ ok: true, output: "" }));
     socket.on("error", (error: NodeJS.ErrnoException) => finish({ ok: false, output: dialWords(error, `${probe.host}:${probe.port}`) }));
   });
-}
-
-function dialWords(error: NodeJS.ErrnoException, address: string): string {
-  if (error.code === "ECONNREFUSED") return `dial tcp ${address}: connect: connection refused`;
-  return error.code === "ECONNRESET" ? `read tcp ${address}: read: connection reset by peer` : error.message;
 }

@@ -5,13 +5,15 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { HostTree } from "../files/host-tree.ts";
 import { BackOff, goSpan } from "./back-off.ts";
-import { apiserverManifest, etcdManifest } from "./manifests.ts";
+import { manifestOf } from "../../programs/kubeadm/files/manifests.ts";
+import { preparedPlan } from "./prepared-plan.ts";
 import { MountedTree } from "./mounted-tree.ts";
 import { readManifest } from "./static-pod.ts";
 
 const own = { host: "m1", address: "127.0.1.1", clientPort: 2379, peerPort: 2380, apiserverPort: 6443 };
 const FILE = "/etc/kubernetes/manifests/etcd.yaml";
-const etcd = etcdManifest({ own, cluster: [own], state: "new", etcd: "3.6" });
+const plan = preparedPlan({ own, cluster: [own], state: "new", etcd: "3.6", tls: true, flags: "3.6", learners: 0 });
+const etcd = manifestOf("etcd", plan);
 const read = (text: string) => readManifest(text, FILE, "m1");
 
 describe("a manifest", () => {
@@ -24,7 +26,7 @@ describe("a manifest", () => {
       ["readiness", 2381, "/readyz", 3],
       ["startup", 2381, "/readyz", 24],
     ]);
-    expect(read(apiserverManifest(own)).containers[0]!.probes[0]).toMatchObject({ scheme: "HTTPS", host: "127.0.1.1", port: 6443 });
+    expect(read(manifestOf("kube-apiserver", plan)).containers[0]!.probes[0]).toMatchObject({ scheme: "HTTPS", host: "127.0.1.1", port: 6443 });
   });
   it("that is edited is another pod; fields that nobody knows are passed over", () => {
     expect(read(etcd.replace("path: /var/lib/etcd\n", "path: /var/lib/etcd-from-backup\n")).uid).not.toBe(read(etcd).uid);

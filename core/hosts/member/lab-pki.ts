@@ -94,7 +94,8 @@ export class LabPki {
    * same key, the same days, one name more. What the user put in their place stays.
    */
   readdress(tree: HostFiles, address: string): void {
-    for (const path of [this.paths.serverCert, this.paths.peerCert]) reissue(this.authority, tree.real(path), address);
+    const authorities = [this.authority, authorityOn(tree, KUBEADM_ETCD_PKI.ca)].filter((one) => one !== undefined);
+    for (const path of [this.paths.serverCert, this.paths.peerCert]) for (const authority of authorities) reissue(authority, tree.real(path), address);
   }
 
   private write(
@@ -126,6 +127,15 @@ export function reissue(authority: Authority, path: string, address: string): vo
     notAfter: new Date(known.validTo),
   });
   replaceFile(path, certificate);
+}
+
+/** One that kubeadm has made on a host, with its key beside it; undefined where there is no such. */
+export function authorityOn(tree: HostFiles, certPath: string): Authority | undefined {
+  try {
+    return Authority.of(readFileSync(tree.real(certPath), "utf8"), readFileSync(tree.real(certPath.replace(/crt$/, "key")), "utf8"));
+  } catch {
+    return undefined;
+  }
 }
 
 /** extendedKeyUsage clientAuth (RFC 5280, 4.2.1.12); node calls extended uses keyUsage */

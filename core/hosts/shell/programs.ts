@@ -10,5 +10,6 @@ export const labPrograms: Readonly<Record<string, Program>> = {
   "etcd-dump-logs": async (io) => (await import("../../programs/etcd-dump/logs.ts")).etcdDumpLogs(io),
   "etcd-dump-db": async (io) => (await import("../../programs/etcd-dump/database.ts")).etcdDumpDb(io),
   auger: async (io) => (await import("../../programs/auger/index.ts")).auger(io),
+  kubeadm: async (io) => (await import("../../programs/kubeadm/index.ts")).kubeadm(io),
   kubectl: async (io) => (await import("../../programs/kubectl/index.ts")).kubectl(io),
 };

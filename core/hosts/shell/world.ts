@@ -63,8 +63,8 @@ export interface ShellHost {
   runEtcd(io: ProgramIo): Promise<number>;
   /** the same for `kube-apiserver` */
   runApiserver(io: ProgramIo): Promise<number>;
-  /** sd_notify(3): the unit in which this program runs is ready */
-  notifyReady?(io: ProgramIo): void;
+  /** sd_notify(3): the unit in which this program runs is ready. @param ports on which it listens */
+  notifyReady?(io: ProgramIo, ports?: readonly number[]): void;
   processes(): readonly ProcessRow[];
   /** false when this host has no such process */
   signal(pid: number, signal: NodeJS.Signals): boolean;
@@ -74,10 +74,6 @@ export interface ShellHost {
   dataDirectory(): string;
   /** of a host whose services are static pods of a kubelet; absent: it has no containers */
   readonly containers?: ContainerDesk | undefined;
-  /** certificates of kubeadm's hosts: what there is of them, and new ones */
-  readonly kubeadmCertificates?: CertificateDesk | undefined;
-  /** the manifest that kubeadm writes here for a new control plane; absent where it has set up nothing */
-  readonly kubeadmManifest?: ((pod: "etcd" | "kube-apiserver") => string) | undefined;
   /** files that etcdctl needs here and that no profile exports, as on kubeadm's hosts; absent: it needs none, or is told */
   readonly memberFiles?: { readonly ca: string; readonly cert: string; readonly key: string } | undefined;
   /** what an etcd shows here and trusts; absent: the lab does without TLS */
@@ -94,25 +90,6 @@ export interface EtcdFiles {
   readonly serverKey: string;
   readonly peerCert: string;
   readonly peerKey: string;
-}
-
-/** A certificate that kubeadm knows of. */
-export interface CertificateRow {
-  /** as kubeadm names it: apiserver, etcd-server, admin.conf */
-  readonly name: string;
-  /** authority by kubeadm's name: ca, etcd-ca, front-proxy-ca; "" of an authority itself */
-  readonly authority: string;
-  /** how kubeadm speaks of it */
-  readonly title: string;
-  /** wall ms; undefined: it is missing or cannot be read */
-  readonly notAfter: number | undefined;
-}
-
-export interface CertificateDesk {
-  list(): readonly CertificateRow[];
-  authorities(): readonly CertificateRow[];
-  /** A new one with a new key, signed by the authority whose key lies on the host. @throws Error with kubeadm's words */
-  renew(name: string): void;
 }
 
 /** A host's file tree: a real folder that nothing leads out of. */

@@ -46,9 +46,11 @@ export class HostScripts {
     return this.rows.get(pid)?.service.signal(signal);
   }
 
-  notify(pid: number): void {
-    const service = this.rows.get(pid)?.service;
-    if (service instanceof ScriptService) service.sayReady();
+  notify(pid: number, ports: readonly number[] = []): void {
+    const row = this.rows.get(pid);
+    if (!(row?.service instanceof ScriptService)) return;
+    this.rows.set(pid, { ...row, ports });
+    row.service.sayReady();
   }
 
   private script(

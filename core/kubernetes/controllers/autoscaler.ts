@@ -3,7 +3,6 @@
  * what is left to do is to keep the number of replicas within its bounds, and to say why nothing more happens.
  */
 import type { KubeObject } from "../schema/index.ts";
-import { ApiError } from "../server/api-error.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { withCondition } from "../server/conditions.ts";
@@ -30,17 +29,13 @@ interface Target {
 async function targetOf(cluster: Cluster, scaler: KubeObject): Promise<Target | string> {
   const reference = at(scaler, "spec.scaleTargetRef");
   const [apiVersion, kind, name] = [textAt(reference, "apiVersion") || "v1", textAt(reference, "kind"), textAt(reference, "name")];
-  const resource = cluster.api.byKind(apiVersion, kind);
+  const type = await cluster.door.byKind(apiVersion, kind);
   const group = apiVersion.includes("/") ? apiVersion.split("/")[0]! : "";
-  if (resource === undefined) return `no matches for kind "${kind}" in group "${group}"`;
-  const { plural, subresources } = resource.type;
-  if (!subresources.some((one) => one.name === "scale")) return "the server could not find the requested resource";
-  try {
-    return { group, plural, object: await resource.reads.get(scaler.metadata.namespace!, name, "0") };
-  } catch (error) {
-    if (!(error instanceof ApiError) || error.code !== 404) throw error;
-    return `${plural}/scale${group === "" ? "" : `.${group}`} "${name}" not found`;
-  }
+  if (type === undefined) return `no matches for kind "${kind}" in group "${group}"`;
+  if (!type.scales) return "the server could not find the requested resource";
+  const { plural } = type;
+  const [object] = await cluster.door.list(group, plural, scaler.metadata.namespace!, { "metadata.name": name });
+  return object === undefined ? `${plural}/scale${group === "" ? "" : `.${group}`} "${name}" not found` : { group, plural, object };
 }
 
 /** Why the first metric has no value. */
@@ -81,7 +76,7 @@ async function syncOne(cluster: Cluster, scaler: KubeObject): Promise<void> {
   const [least, most] = [numberAt(scaler, "spec.minReplicas", 1), numberAt(scaler, "spec.maxReplicas", 1)];
   const wanted = replicas === 0 ? 0 : Math.min(most, Math.max(least, replicas));
   if (wanted !== replicas) {
-    await cluster.change(target.group, target.plural, target.object, "", NAME, (found) => ({
+    await cluster.change(target.group, target.plural, target.object, "scale", NAME, (found) => ({
       ...found,
       spec: { ...(found["spec"] as JsonMap), replicas: wanted },
     }));

@@ -64,7 +64,66 @@ export const NODE_RULES: readonly JsonMap[] = [
   rule("patch update", "core", "pods/status"),
   rule("create", "core", "pods/eviction"),
   rule("create delete get patch update", "coordination.k8s.io", "leases"),
+  rule(`create ${READ}`, "certificates.k8s.io", "certificatesigningrequests"),
 ];
+
+/** Of a controller that makes things for an object: it reads the object, reports on it, and may hold its deletion up. */
+const tends = (groups: string, resource: string): JsonMap[] => [
+  rule(`${READ} update`, groups, resource),
+  rule("update", groups, `${resource}/finalizers ${resource}/status`),
+];
+const PODS = rule("create delete list patch watch", "core", "pods");
+const ALL_OF = `create delete ${READ} patch update`;
+const CSR = "certificatesigningrequests";
+
+/** What each controller may do as the service account of its name in kube-system, beside writing events. */
+const CONTROLLERS: Readonly<Record<string, readonly JsonMap[]>> = {
+  "certificate-controller": [
+    rule(`delete ${READ}`, "certificates.k8s.io", CSR),
+    rule("update", "certificates.k8s.io", `${CSR}/approval ${CSR}/status`),
+    rule("create", "authorization.k8s.io", "subjectaccessreviews"),
+  ],
+  "cronjob-controller": [...tends("batch", "cronjobs"), rule(ALL_OF, "batch", "jobs")],
+  "daemon-set-controller": [...tends("apps", "daemonsets"), PODS, rule(ALL_OF, "apps", "controllerrevisions")],
+  "deployment-controller": [...tends("apps", "deployments"), rule(ALL_OF, "apps", "replicasets")],
+  "disruption-controller": [rule(READ, "policy", "poddisruptionbudgets"), rule("update", "policy", "poddisruptionbudgets/status")],
+  "endpoint-controller": [rule(READ, "core", "pods services"), rule(`create delete ${READ} update`, "core", "endpoints")],
+  "endpointslice-controller": [rule(READ, "core", "nodes pods services"), rule(`create delete ${READ} update`, "discovery.k8s.io", "endpointslices")],
+  "generic-garbage-collector": [rule(`delete ${READ} patch update`, "*", "*")],
+  "horizontal-pod-autoscaler": [
+    rule(READ, "autoscaling", "horizontalpodautoscalers"),
+    rule("update", "autoscaling", "horizontalpodautoscalers/status"),
+    rule("get update", "*", "*/scale"),
+  ],
+  "job-controller": [...tends("batch", "jobs"), PODS],
+  "namespace-controller": [rule("update", "core", "namespaces/finalize namespaces/status"), rule(`delete deletecollection ${READ}`, "*", "*")],
+  "node-controller": [
+    rule(`delete ${READ} patch update`, "core", "nodes"),
+    rule("patch update", "core", "nodes/status pods/status"),
+    rule(`delete ${READ}`, "core", "pods"),
+  ],
+  "persistent-volume-binder": [
+    rule(`create delete ${READ} update`, "core", "persistentvolumes"),
+    rule(`${READ} update`, "core", "persistentvolumeclaims"),
+    rule("update", "core", "persistentvolumeclaims/status persistentvolumes/status"),
+  ],
+  "pod-garbage-collector": [rule("delete list watch", "core", "pods"), rule(READ, "core", "nodes")],
+  "replicaset-controller": [...tends("apps", "replicasets"), PODS],
+  "replication-controller": [...tends("core", "replicationcontrollers"), PODS],
+  "resourcequota-controller": [rule("list watch", "*", "*"), rule("update", "core", "resourcequotas/status")],
+  "root-ca-cert-publisher": [rule("create update", "core", "configmaps")],
+  "service-account-controller": [rule("create", "core", "serviceaccounts")],
+  "statefulset-controller": [
+    ...tends("apps", "statefulsets"),
+    PODS,
+    rule(ALL_OF, "apps", "controllerrevisions"),
+    rule(`create ${READ}`, "core", "persistentvolumeclaims"),
+  ],
+  "ttl-after-finished-controller": [rule(`delete ${READ}`, "batch", "jobs")],
+};
+
+const ofControllers = <T>(make: (name: string, rules: readonly JsonMap[]) => T): Record<string, T> =>
+  Object.fromEntries(Object.entries(CONTROLLERS).map(([name, rules]) => [`system:controller:${name}`, make(name, rules)]));
 
 /** Cluster roles by name. */
 export const CLUSTER_ROLES: Readonly<Record<string, readonly JsonMap[]>> = {
@@ -89,6 +148,11 @@ export const CLUSTER_ROLES: Readonly<Record<string, readonly JsonMap[]>> = {
     paths("get", "/.well-known/openid-configuration /.well-known/openid-configuration/ /openid/v1/jwks /openid/v1/jwks/"),
   ],
   "system:node": NODE_RULES,
+  "system:node-bootstrapper": [rule(`create ${READ}`, "certificates.k8s.io", CSR)],
+  [`system:certificates.k8s.io:${CSR}:nodeclient`]: [rule("create", "certificates.k8s.io", `${CSR}/nodeclient`)],
+  [`system:certificates.k8s.io:${CSR}:selfnodeclient`]: [rule("create", "certificates.k8s.io", `${CSR}/selfnodeclient`)],
+  "system:volume-scheduler": [rule(`${READ} patch update`, "core", "persistentvolumeclaims persistentvolumes"), rule(READ, "storage.k8s.io", "storageclasses")],
+  ...ofControllers((_, rules) => [...rules, EVENTS]),
   "system:node-proxier": [
     rule("list watch", "core", "endpoints services"),
     rule(READ, "core", "nodes"),
@@ -121,6 +185,8 @@ export const CLUSTER_ROLES: Readonly<Record<string, readonly JsonMap[]>> = {
     rule(READ, "apps", "replicasets statefulsets"),
     rule(READ, "policy", "poddisruptionbudgets"),
     rule(READ, "core", "persistentvolumeclaims persistentvolumes"),
+    rule(READ, "core", "namespaces"),
+    rule(READ, "storage.k8s.io", "csidrivers csinodes csistoragecapacities volumeattachments"),
     rule("create", "authentication.k8s.io", "tokenreviews"),
     rule("create", "authorization.k8s.io", "subjectaccessreviews"),
   ],
@@ -128,6 +194,14 @@ export const CLUSTER_ROLES: Readonly<Record<string, readonly JsonMap[]>> = {
 
 const group = (name: string): JsonMap => ({ apiGroup: "rbac.authorization.k8s.io", kind: "Group", name });
 const user = (name: string): JsonMap => ({ apiGroup: "rbac.authorization.k8s.io", kind: "User", name });
+const account = (name: string): JsonMap => ({ kind: "ServiceAccount", name, namespace: "kube-system" });
+
+/** Roles of single namespaces, each with a binding of its name. */
+export const ROLES = [
+  ["kube-system", "bootstrap-signer", rule(READ, "core", "secrets")] as const,
+  ["kube-public", "bootstrap-signer", { ...rule("update", "core", "configmaps"), resourceNames: ["cluster-info"] }] as const,
+  ["kube-system", "token-cleaner", rule(`delete ${READ}`, "core", "secrets")] as const,
+].map(([namespace, name, one]) => ({ namespace, name: `system:controller:${name}`, rules: [one], subject: account(name) }));
 
 /** Bindings of cluster roles of the same name. */
 export const CLUSTER_BINDINGS: Readonly<Record<string, readonly JsonMap[]>> = {
@@ -140,4 +214,6 @@ export const CLUSTER_BINDINGS: Readonly<Record<string, readonly JsonMap[]>> = {
   "system:node-proxier": [user("system:kube-proxy")],
   "system:kube-controller-manager": [user("system:kube-controller-manager")],
   "system:kube-scheduler": [user("system:kube-scheduler")],
+  "system:volume-scheduler": [user("system:kube-scheduler")],
+  ...ofControllers((name) => [account(name)]),
 };

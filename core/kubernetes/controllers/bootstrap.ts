@@ -1,10 +1,7 @@
 /** What every cluster has from the first moment: system namespaces, the service "kubernetes", roles and their bindings (kubernetes pkg/controlplane). */
-import type { KubeObject } from "../schema/index.ts";
-import { ApiError } from "../server/api-error.ts";
-import { EVERYTHING } from "../server/list-options.ts";
-import type { JsonMap } from "../server/kube-object.ts";
-import { SYSTEM_CLASSES } from "../server/pod-priority.ts";
-import { CLUSTER_BINDINGS, CLUSTER_ROLES } from "./bootstrap-policy.ts";
+import { type JsonMap, listAt, sameJson } from "../server/kube-object.ts";
+import { SYSTEM_CLASSES } from "../server/admission/pod-priority.ts";
+import { CLUSTER_BINDINGS, CLUSTER_ROLES, ROLES } from "./bootstrap-policy.ts";
 import type { Cluster } from "./cluster.ts";
 
 export interface ApiAddress {
@@ -19,17 +16,16 @@ const NAME = "kube-apiserver";
 const GROUP = "rbac.authorization.k8s.io";
 const VERSION = `${GROUP}/v1`;
 const LABELS = { "kubernetes.io/bootstrapping": "rbac-defaults" };
-const ANNOTATIONS = { "rbac.authorization.kubernetes.io/autoupdate": "true" };
+const AUTOUPDATE = "rbac.authorization.kubernetes.io/autoupdate";
+const ANNOTATIONS = { [AUTOUPDATE]: "true" };
 
 /** Makes what is missing. @throws ApiError */
 export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void> {
   for (const name of NAMESPACES)
-    if (cluster.get("namespaces", "", name) === undefined)
+    if ((await cluster.read("", "namespaces", "", name, NAME)) === undefined)
       await cluster.create("", "namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name } }, NAME);
   await bootstrapRoles(cluster);
-  const classes = new Set(
-    (await cluster.api.named("scheduling.k8s.io", "priorityclasses")!.reads.list("", EVERYTHING)).items.map(({ metadata }) => metadata.name),
-  );
+  const classes = new Set((await cluster.door.list("scheduling.k8s.io", "priorityclasses", "")).map(({ metadata }) => metadata.name));
   for (const [name, facts] of Object.entries(SYSTEM_CLASSES))
     if (!classes.has(name))
       await cluster.create(
@@ -38,7 +34,7 @@ export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void
         { apiVersion: "scheduling.k8s.io/v1", kind: "PriorityClass", metadata: { name }, ...facts },
         NAME,
       );
-  if (cluster.get("services", "default", "kubernetes") === undefined) {
+  if ((await cluster.read("", "services", "default", "kubernetes", NAME)) === undefined) {
     const ports = [{ name: "https", port: 443, protocol: "TCP", targetPort: own.port }];
     await cluster.create(
       "",
@@ -55,34 +51,39 @@ export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void
   await tellAuthentication(cluster, own.authentication);
 }
 
+/** A role that is there gets the rules that it lacks, unless its annotation forbids that: an earlier release may have made it. */
 async function bootstrapRoles(cluster: Cluster): Promise<void> {
-  const names = async (plural: string): Promise<Set<string>> =>
-    new Set((await cluster.api.named(GROUP, plural)!.reads.list("", EVERYTHING)).items.map(({ metadata }) => metadata.name ?? ""));
-  const roles = await names("clusterroles");
-  for (const [name, rules] of Object.entries(CLUSTER_ROLES))
-    if (!roles.has(name))
-      await cluster.create(
-        GROUP,
-        "clusterroles",
-        { apiVersion: VERSION, kind: "ClusterRole", metadata: { name, labels: LABELS, annotations: ANNOTATIONS }, rules },
-        NAME,
-      );
-  const bindings = await names("clusterrolebindings");
-  for (const [name, subjects] of Object.entries(CLUSTER_BINDINGS)) {
-    if (bindings.has(name)) continue;
-    await cluster.create(
-      GROUP,
-      "clusterrolebindings",
-      {
-        apiVersion: VERSION,
-        kind: "ClusterRoleBinding",
-        metadata: { name, labels: LABELS, annotations: ANNOTATIONS },
-        roleRef: { apiGroup: GROUP, kind: "ClusterRole", name },
-        subjects,
-      },
-      NAME,
-    );
-  }
+  const reconcile = async (kind: string, wanted: readonly (readonly [place: string, body: JsonMap])[]): Promise<void> => {
+    const plural = `${kind.toLowerCase()}s`;
+    const known = await cluster.door.list(GROUP, plural, "");
+    const one = async ([place, body]: (typeof wanted)[number]): Promise<unknown> => {
+      const [name, namespace] = place.split("/").reverse();
+      const found = known.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
+      const metadata = { name, ...(namespace !== undefined && { namespace }), labels: LABELS, annotations: ANNOTATIONS };
+      if (found === undefined) return cluster.create(GROUP, plural, { apiVersion: VERSION, kind, metadata, ...body }, NAME);
+      const lacking = listAt(body, "rules").filter((rule) => !listAt(found, "rules").some((other) => sameJson(rule, other)));
+      if (lacking.length === 0 || found.metadata.annotations?.[AUTOUPDATE] === "false") return undefined;
+      return cluster.change(GROUP, plural, found, "", NAME, (now) => ({ ...now, rules: [...listAt(now, "rules"), ...lacking] }));
+    };
+    await Promise.all(wanted.map(one));
+  };
+  const binding = (kind: string, name: string, subjects: unknown): JsonMap => ({ roleRef: { apiGroup: GROUP, kind, name }, subjects });
+  await reconcile(
+    "ClusterRole",
+    Object.entries(CLUSTER_ROLES).map(([name, rules]) => [name, { rules }]),
+  );
+  await reconcile(
+    "ClusterRoleBinding",
+    Object.entries(CLUSTER_BINDINGS).map(([name, subjects]) => [name, binding("ClusterRole", name, subjects)]),
+  );
+  await reconcile(
+    "Role",
+    ROLES.map(({ namespace, name, rules }) => [`${namespace}/${name}`, { rules }]),
+  );
+  await reconcile(
+    "RoleBinding",
+    ROLES.map(({ namespace, name, subject }) => [`${namespace}/${name}`, binding("Role", name, [subject])]),
+  );
 }
 
 /** The ConfigMap kube-system/extension-apiserver-authentication. */
@@ -91,13 +92,7 @@ async function tellAuthentication(cluster: Cluster, given: Readonly<Record<strin
   if (Object.keys(data).length === 0) return;
   const metadata = { name: "extension-apiserver-authentication", namespace: "kube-system" };
   const object: JsonMap = { apiVersion: "v1", kind: "ConfigMap", metadata, data };
-  let found: KubeObject;
-  try {
-    found = await cluster.api.named("", "configmaps")!.reads.get(metadata.namespace, metadata.name);
-  } catch (error) {
-    if (!(error instanceof ApiError) || error.code !== 404) throw error;
-    await cluster.create("", "configmaps", object, NAME);
-    return;
-  }
-  if (JSON.stringify(found["data"]) !== JSON.stringify(data)) await cluster.change("", "configmaps", found, "", NAME, (current) => ({ ...current, data }));
+  const found = await cluster.read("", "configmaps", metadata.namespace, metadata.name, NAME);
+  if (found === undefined) await cluster.create("", "configmaps", object, NAME);
+  else if (JSON.stringify(found["data"]) !== JSON.stringify(data)) await cluster.change("", "configmaps", found, "", NAME, (current) => ({ ...current, data }));
 }

@@ -3,85 +3,130 @@
  * mend what is not as it should be; a write is followed by a look only when the mirror has come to it.
  */
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { KubeObject } from "../schema/index.ts";
+import { TOKEN_TYPE } from "../client/bootstrap-tokens.ts";
+import { type KubeObject, RESOURCES } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
-import type { ObjectName } from "../../ground/probe/apiserver-channel.ts";
-import type { Api } from "../server/api.ts";
 import { type DeleteOptions, PLAIN_DELETE } from "../server/delete-options.ts";
-import { type JsonMap, timeText } from "../server/kube-object.ts";
-import { EVERYTHING } from "../server/list-options.ts";
-import type { FieldRequirement } from "../server/selectors.ts";
+import { type JsonMap, textAt, timeText } from "../server/kube-object.ts";
 import type { Modify } from "../server/resource-store.ts";
-import { controllerAct } from "../server/trace-act.ts";
-import type { WriteContext } from "../server/writes.ts";
+import type { Door, Fields } from "./door.ts";
+import { Rounds } from "./rounds.ts";
 
-/** Those that some controller looks at. */
-const MIRRORED = [
-  ["", "namespaces"],
-  ["", "nodes"],
-  ["", "pods"],
-  ["", "services"],
-  ["", "endpoints"],
-  ["", "serviceaccounts"],
-  ["", "configmaps"],
-  ["apps", "deployments"],
-  ["apps", "replicasets"],
-  ["", "replicationcontrollers"],
-  ["apps", "daemonsets"],
-  ["apps", "statefulsets"],
-  ["apps", "controllerrevisions"],
-  ["batch", "jobs"],
-  ["batch", "cronjobs"],
-  ["", "persistentvolumes"],
-  ["", "persistentvolumeclaims"],
-  ["storage.k8s.io", "storageclasses"],
-  ["autoscaling", "horizontalpodautoscalers"],
-  ["policy", "poddisruptionbudgets"],
-  ["discovery.k8s.io", "endpointslices"],
-  ["coordination.k8s.io", "leases"],
-] as const;
+/** Those that some controller looks at; of some only the objects with certain fields. */
+export const MIRRORED = {
+  namespaces: {},
+  nodes: {},
+  pods: {},
+  services: {},
+  endpoints: {},
+  serviceaccounts: {},
+  configmaps: { "metadata.name": "kube-root-ca.crt" },
+  secrets: { type: TOKEN_TYPE },
+  resourcequotas: {},
+  deployments: {},
+  replicasets: {},
+  replicationcontrollers: {},
+  daemonsets: {},
+  statefulsets: {},
+  controllerrevisions: {},
+  jobs: {},
+  cronjobs: {},
+  persistentvolumes: {},
+  persistentvolumeclaims: {},
+  storageclasses: {},
+  horizontalpodautoscalers: {},
+  poddisruptionbudgets: {},
+  endpointslices: {},
+  leases: {},
+  certificatesigningrequests: {},
+} satisfies Readonly<Record<string, Fields>>;
 
-export type Mirrored = (typeof MIRRORED)[number][1];
+export type Mirrored = keyof typeof MIRRORED;
 
-/** Of those only the ones of one name are looked at. */
-const NAMES: Readonly<Record<string, string>> = { configmaps: "kube-root-ca.crt" };
+export interface ClusterOptions {
+  readonly door: Door;
+  readonly mirrored: Partial<Readonly<Record<Mirrored, Fields>>>;
+  readonly clock: Clock;
+  /** from 0 up to 1 */
+  readonly draw: () => number;
+  /** of what has failed */
+  readonly log: (text: string) => void;
+}
+
 const AGAIN_MS = 1000;
 const SETTLE_MS = 3000;
+/** A refusal that lasts is told so often. */
+const REFUSAL_MS = 60_000;
 
 class Mirror {
   readonly objects = new Map<string, KubeObject>();
+  /** it has been filled, and its watch goes on */
+  live = false;
   revision = 0;
   /** the newest revision that this process wrote */
   written = 0;
+  end: (() => void) | undefined;
+  failure = "";
+
+  constructor(readonly fields: Fields) {}
 }
 
 export class Cluster {
-  private readonly mirrors = new Map<string, Mirror>(MIRRORED.map(([, plural]) => [plural, new Mirror()]));
-  private readonly ends = new Set<() => void>();
-  private readonly waiting = new Set<() => void>();
+  readonly door: Door;
+  readonly clock: Clock;
   /** counts objects that went, or began to go */
   deletions = 0;
-  private closed = false;
+  private readonly mirrors: ReadonlyMap<string, Mirror>;
+  private readonly waiting = new Set<() => void>();
   private readonly timers = new Set<Timer>();
+  private readonly rounds: Rounds[] = [];
+  /** when an owner was last told that what it wants is refused, by its uid */
+  private readonly refused = new Map<string, number>();
+  private closed = false;
   private events = 0;
 
-  constructor(
-    readonly api: Api,
-    readonly clock: Clock,
-    private readonly draw: () => number,
-    private readonly log: (text: string) => void,
-    private readonly onChange: () => void,
-  ) {}
-
-  start(): void {
-    for (const [group, plural] of MIRRORED) this.follow(group, plural);
+  constructor(private readonly options: ClusterOptions) {
+    ({ door: this.door, clock: this.clock } = options);
+    this.mirrors = new Map(Object.entries(options.mirrored).map(([plural, fields]) => [plural, new Mirror(fields)]));
   }
 
-  close(): void {
+  start(): void {
+    for (const [plural, mirror] of this.mirrors) this.follow(plural, mirror);
+  }
+
+  /** Resolves when no look is under way any more. */
+  async close(): Promise<void> {
     this.closed = true;
-    for (const end of this.ends) end();
+    const ended = this.rounds.map((one) => one.close());
+    for (const { end } of this.mirrors.values()) end?.();
     for (const timer of this.timers) timer.cancel();
     for (const wake of this.waiting) wake();
+    await Promise.all(ended);
+  }
+
+  /** Looks after each change, as long as the mirrors tell the truth. @param look returns the ms until it has to look although nothing changes */
+  repeat(look: () => Promise<number>): void {
+    let told = "";
+    const rounds = new Rounds(this.clock, async () => {
+      if (!this.filled) return AGAIN_MS;
+      try {
+        const next = await look();
+        await this.settle();
+        told = "";
+        return next;
+      } catch (error) {
+        if (!(error instanceof ApiError)) throw error;
+        if (told !== error.message && !this.closed) this.options.log(error.message);
+        told = error.message;
+        return AGAIN_MS;
+      }
+    });
+    this.rounds.push(rounds);
+    rounds.wake();
+  }
+
+  wake(): void {
+    for (const one of this.rounds) one.wake();
   }
 
   now(): string {
@@ -96,60 +141,59 @@ export class Cluster {
     return this.mirrors.get(plural)!.objects.get(`${namespace}/${name}`);
   }
 
-  /** Whether the mirrors have been filled once. */
+  /** Of what is not mirrored. @returns undefined where there is none */
+  read(group: string, plural: string, namespace: string, name: string, manager: string): Promise<KubeObject | undefined> {
+    return unless(["NotFound"], this.door.get(group, plural, namespace, name, manager));
+  }
+
   get filled(): boolean {
-    return [...this.mirrors.values()].every(({ revision }) => revision > 0);
+    return [...this.mirrors.values()].every(({ live }) => live);
   }
 
   /** Waits until the mirrors show what was written, or a while. */
   async settle(): Promise<void> {
-    const behind = (): boolean => [...this.mirrors.values()].some(({ revision, written }) => revision < written);
+    const behind = (): boolean => [...this.mirrors.values()].some(({ live, revision, written }) => live && revision < written);
     const until = this.clock.monotonic() + SETTLE_MS;
     while (behind() && !this.closed && this.clock.monotonic() < until) await this.pause(until - this.clock.monotonic());
   }
 
+  /** @returns undefined where it is there already, or is refused, which its owner is told */
   async create(group: string, plural: string, object: JsonMap, manager: string): Promise<KubeObject | undefined> {
-    const resource = this.api.named(group, plural)!;
-    const namespace = String((object["metadata"] as JsonMap)["namespace"] ?? "");
-    const metadata = object["metadata"] as KubeObject["metadata"];
-    const start = { ...controllerAct(manager, "create"), group, resource: plural, namespace, name: metadata.name ?? "", owners: this.owners(object) };
-    return this.done(plural, () => this.api.trace.during(start, () => resource.writes.create(namespace, object, context(manager))), [
-      "AlreadyExists",
-      "NotFound",
-      "Forbidden",
-    ]);
+    try {
+      return this.wrote(plural, await unless(["AlreadyExists", "NotFound"], this.door.create(group, plural, object, manager)));
+    } catch (error) {
+      const { ownerReferences: [owner] = [], namespace = "" } = object["metadata"] as KubeObject["metadata"];
+      if (!(error instanceof ApiError) || (error.reason !== "Forbidden" && (owner === undefined || !isRefusal(error)))) throw error;
+      const now = this.clock.monotonic();
+      for (const [uid, at] of this.refused) if (now - at > REFUSAL_MS) this.refused.delete(uid);
+      if (owner === undefined || this.refused.has(owner.uid)) return undefined;
+      this.refused.set(owner.uid, now);
+      const about = { apiVersion: owner.apiVersion, kind: owner.kind, metadata: { name: owner.name, uid: owner.uid, namespace } };
+      await this.tell(about, "Warning", "FailedCreate", `Error creating: ${error.message}`, manager);
+      return undefined;
+    }
   }
 
   async change(group: string, plural: string, object: KubeObject, subresource: string, manager: string, make: Modify): Promise<KubeObject | undefined> {
-    const resource = this.api.named(group, plural)!;
-    const { namespace = "", name = "" } = object.metadata;
-    const start = { ...controllerAct(manager, "update"), group, resource: plural, subresource, namespace, name, owners: this.owners(object) };
-    return this.done(plural, () => this.api.trace.during(start, () => resource.writes.change(namespace, name, subresource, context(manager), make)), [
-      "NotFound",
-      "Conflict",
-    ]);
+    return this.wrote(plural, await unless(["NotFound", "Conflict"], this.door.change(group, plural, object, subresource, manager, make)));
   }
 
   async remove(group: string, plural: string, object: KubeObject, manager: string, options: Partial<DeleteOptions> = {}): Promise<void> {
-    const resource = this.api.named(group, plural)!;
-    const { namespace = "", name = "", uid = "" } = object.metadata;
-    const start = { ...controllerAct(manager, "delete"), group, resource: plural, namespace, name, owners: this.owners(object) };
-    const remove = async (): Promise<KubeObject> =>
-      (await resource.writes.delete(namespace, name, { ...PLAIN_DELETE, propagation: "Background", uid, ...options })) as KubeObject;
-    await this.done(plural, () => this.api.trace.during(start, remove), ["NotFound", "Conflict"]);
+    const how: DeleteOptions = { ...PLAIN_DELETE, propagation: "Background", uid: object.metadata.uid ?? "", ...options };
+    this.wrote(plural, await unless(["NotFound", "Conflict"], this.door.remove(group, plural, object, manager, how)));
   }
 
   /** An Event about an object, as its component would record it. */
   async tell(about: KubeObject, type: "Normal" | "Warning", reason: string, message: string, component: string): Promise<void> {
-    const { namespace = "default", name = "", uid = "", resourceVersion = "" } = about.metadata;
-    const suffix = `${Math.floor(this.clock.now()).toString(16)}${Math.floor(this.draw() * 65536)
+    const { namespace, name = "", uid = "", resourceVersion = "" } = about.metadata;
+    const suffix = `${Math.floor(this.clock.now()).toString(16)}${Math.floor(this.options.draw() * 65536)
       .toString(16)
       .padStart(4, "0")}${(this.events++ % 16).toString(16)}`;
     const now = this.now();
     const event = {
       apiVersion: "v1",
       kind: "Event",
-      metadata: { name: `${name}.${suffix}`, namespace },
+      metadata: { name: `${name}.${suffix}`, namespace: namespace ?? "default" },
       involvedObject: { apiVersion: about.apiVersion, kind: about.kind, name, namespace, uid, resourceVersion },
       reason,
       message,
@@ -164,33 +208,11 @@ export class Cluster {
     await this.create("", "events", event, component);
   }
 
-  /** What an object belongs to, or an Event is about, for whoever follows a change through the controllers. */
-  private owners(object: JsonMap): ObjectName[] {
-    const { namespace = "", ownerReferences = [] } = (object["metadata"] ?? {}) as KubeObject["metadata"];
-    // whoever writes an Event may leave out any of it
-    const {
-      apiVersion = "",
-      kind = "",
-      name = "",
-    } = (object["involvedObject"] ?? {}) as { readonly apiVersion?: string; readonly kind?: string; readonly name?: string };
-    return [...ownerReferences, ...(kind === "" ? [] : [{ apiVersion, kind, name }])].map(({ apiVersion, kind, name }) => {
-      const type = this.api.byKind(apiVersion, kind)?.type;
-      return { group: type?.group ?? "", resource: type?.plural ?? kind, namespace: type?.namespaced === false ? "" : namespace, name };
-    });
-  }
-
-  private async done(plural: string, write: () => Promise<KubeObject>, harmless: readonly string[]): Promise<KubeObject | undefined> {
-    try {
-      const object = await write();
-      const mirror = this.mirrors.get(plural);
-      const revision = Number(object.metadata?.resourceVersion ?? 0);
-      const shown = NAMES[plural] === undefined || NAMES[plural] === object.metadata?.name;
-      if (mirror !== undefined && shown && revision > mirror.written) mirror.written = revision;
-      return object;
-    } catch (error) {
-      if (error instanceof ApiError && harmless.includes(error.reason)) return undefined;
-      throw error;
-    }
+  private wrote(plural: string, object: KubeObject | undefined): KubeObject | undefined {
+    const mirror = this.mirrors.get(plural);
+    const shown = mirror !== undefined && Object.entries(mirror.fields).every(([path, value]) => textAt(object, path) === value);
+    if (shown) mirror.written = Math.max(mirror.written, Number(textAt(object, "metadata.resourceVersion")));
+    return object;
   }
 
   private pause(ms: number): Promise<void> {
@@ -205,75 +227,54 @@ export class Cluster {
     });
   }
 
-  private follow(group: string, plural: Mirrored): void {
+  private follow(plural: string, mirror: Mirror): void {
     if (this.closed) return;
-    const mirror = this.mirrors.get(plural)!;
     const fresh = new Set<string>();
-    let filling = true;
-    const again = (): void => {
-      stream.end("the watch failed");
-      if (end !== undefined) this.ends.delete(end);
+    const event = (type: string, object: KubeObject): void => {
+      const revision = Number(object.metadata.resourceVersion);
+      const key = `${object.metadata.namespace ?? ""}/${object.metadata.name ?? ""}`;
+      if (type === "DELETED" || object.metadata.deletionTimestamp !== undefined) this.deletions++;
+      if (type === "DELETED") mirror.objects.delete(key);
+      else if (type !== "BOOKMARK") {
+        mirror.objects.set(key, object);
+        if (!mirror.live) fresh.add(key);
+      } else if (!mirror.live) {
+        // the end of what was there: what the mirror had beyond it is gone
+        for (const known of [...mirror.objects.keys()]) if (!fresh.has(known)) mirror.objects.delete(known);
+        // the store was restored to an earlier time
+        if (revision < mirror.revision) mirror.revision = mirror.written = 0;
+        mirror.live = true;
+        mirror.failure = "";
+      }
+      mirror.revision = Math.max(mirror.revision, revision);
+      for (const wake of this.waiting) wake();
+      this.wake();
+    };
+    const ended = (why: string): void => {
+      mirror.live = false;
       if (this.closed) return;
+      if (why !== mirror.failure) this.options.log(`failed to list ${plural}: ${why}`);
+      mirror.failure = why;
       const timer = this.clock.after(AGAIN_MS, () => {
         this.timers.delete(timer);
-        this.follow(group, plural);
+        this.follow(plural, mirror);
       });
       this.timers.add(timer);
     };
-    let end: (() => void) | undefined;
-    const stream = this.api.trace.stream({
-      from: "controller",
-      group,
-      resource: plural,
-      namespace: "",
-      user: "",
-      agent: "controllers",
-      command: "",
-      session: "",
-      asked: "0",
-    });
-    const sink = {
-      event: (type: string, object: KubeObject): void => {
-        const revision = Number(object.metadata.resourceVersion);
-        stream.sent(type, revision);
-        if (revision > mirror.revision) mirror.revision = revision;
-        const key = `${object.metadata.namespace ?? ""}/${object.metadata.name ?? ""}`;
-        if (type === "DELETED" || object.metadata.deletionTimestamp !== undefined) this.deletions++;
-        if (type === "DELETED") mirror.objects.delete(key);
-        else if (type !== "BOOKMARK") {
-          mirror.objects.set(key, object);
-          if (filling) fresh.add(key);
-        } else if (filling) {
-          // the end of what was there: what the mirror had beyond it is gone
-          filling = false;
-          stream.open();
-          for (const known of [...mirror.objects.keys()]) if (!fresh.has(known)) mirror.objects.delete(known);
-        }
-        for (const wake of this.waiting) wake();
-        this.onChange();
-      },
-      error: again,
-    };
-    this.api
-      .named(group, plural)!
-      .reads.watch("", { ...EVERYTHING, fields: fieldsFor(plural), resourceVersion: "0", initialEvents: true, bookmarks: true }, sink)
-      .then((made) => {
-        end = made;
-        this.ends.add(made);
-        if (this.closed) made();
-      })
-      .catch((error: unknown) => {
-        this.log(`controllers: watch of ${plural}: ${(error as Error).message}`);
-        again();
-      });
+    mirror.end = this.door.watch(RESOURCES.find((one) => one.plural === plural)!.group, plural, mirror.fields, { event, ended });
   }
 }
 
-function fieldsFor(plural: string): FieldRequirement[] {
-  const value = NAMES[plural];
-  return value === undefined ? [] : [{ path: "metadata.name", equal: true, value }];
+/** By the rules of its kind, or by a webhook: other objects may fare better. */
+function isRefusal({ code, message }: ApiError): boolean {
+  return code === 400 || code === 422 || message.includes("webhook");
 }
 
-function context(manager: string): WriteContext {
-  return { manager, dryRun: false, fieldValidation: "Ignore", warn: () => undefined };
+async function unless(harmless: readonly string[], call: Promise<KubeObject>): Promise<KubeObject | undefined> {
+  try {
+    return await call;
+  } catch (error) {
+    if (error instanceof ApiError && harmless.includes(error.reason)) return undefined;
+    throw error;
+  }
 }

@@ -5,7 +5,7 @@ import type { Cluster } from "./cluster.ts";
 import { isReady } from "../server/conditions.ts";
 import { isActive, isOwnedBy, podFrom, templateHash } from "./pods.ts";
 import { keepRevisions, mentioned } from "./revisions.ts";
-import { suits } from "./scheduler.ts";
+import { suits } from "./scheduling/fit.ts";
 
 const NAME = "daemonset-controller";
 const HASH = "controller-revision-hash";
@@ -20,7 +20,7 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<void> {
   const hash = templateHash(at(set, "spec.template"));
   const tolerations = [...listAt(set, "spec.template.spec.tolerations"), ...TOLERATED.map((key) => ({ key, operator: "Exists" }))];
   const model = { ...set, spec: { ...(at(set, "spec.template.spec") as object), tolerations } } as KubeObject;
-  const nodes = cluster.all("nodes").filter((node) => suits(model, node, true));
+  const nodes = cluster.all("nodes").filter((node) => suits(model, node));
   const pods = cluster.all("pods").filter((pod) => isActive(pod) && isOwnedBy(pod, set));
   await keepRevisions(
     cluster,

@@ -7,7 +7,8 @@ import { noEncryption } from "../server/encryption-config.ts";
 import { EVERYTHING } from "../server/list-options.ts";
 import { MemoryStore } from "../server/testing/memory-store.ts";
 import { plainKinds } from "../server/testing/plain-kinds.ts";
-import { Cluster } from "./cluster.ts";
+import { Cluster, MIRRORED } from "./cluster.ts";
+import { InnerDoor } from "./inner-door.ts";
 import { collect } from "./garbage.ts";
 
 const context = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined } as const;
@@ -29,13 +30,7 @@ beforeEach(async () => {
     newUid: () => `uid-${++uid}`,
     log: () => undefined,
   });
-  cluster = new Cluster(
-    api,
-    nodeClock,
-    () => 0.5,
-    () => undefined,
-    () => undefined,
-  );
+  cluster = new Cluster({ door: new InnerDoor(api), mirrored: MIRRORED, clock: nodeClock, draw: () => 0.5, log: () => undefined });
   maps = api.named("", "configmaps")!;
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, context);
   const owner = await maps.writes.create("default", { metadata: { name: "a-owner" } }, context);

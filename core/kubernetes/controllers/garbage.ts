@@ -3,12 +3,10 @@
  * deleted in the foreground waits for those that block it, and one that orphans lets them go.
  */
 import type { KubeObject, OwnerReference } from "../schema/index.ts";
-import { ApiError } from "../server/api-error.ts";
-import type { Resource } from "../server/api.ts";
 import { sameJson } from "../server/kube-object.ts";
-import { EVERYTHING } from "../server/list-options.ts";
 import { typeName } from "../server/served-type.ts";
 import type { Cluster } from "./cluster.ts";
+import type { Kind } from "./door.ts";
 
 const NAME = "garbage-collector";
 const FOREGROUND = "foregroundDeletion";
@@ -18,14 +16,12 @@ const SKIPPED = new Set(["events", "leases.coordination.k8s.io", "nodes", "names
 
 /** Looks at everything once. */
 export async function collect(cluster: Cluster): Promise<void> {
-  const everything: { readonly resource: Resource; readonly object: KubeObject }[] = [];
-  for (const type of cluster.api.stored) {
+  const everything: { readonly type: Kind; readonly object: KubeObject }[] = [];
+  for (const type of await cluster.door.stored()) {
     if (SKIPPED.has(typeName(type))) continue;
-    const resource = cluster.api.resource(type.group, type.version, type.plural);
-    if (resource === undefined) continue;
-    for (const object of (await resource.reads.list("", EVERYTHING)).items) {
+    for (const object of await cluster.door.list(type.group, type.plural, "")) {
       const { ownerReferences, finalizers } = object.metadata;
-      if ((ownerReferences?.length ?? 0) > 0 || finalizers?.some((one) => one === FOREGROUND || one === ORPHAN) === true) everything.push({ resource, object });
+      if ((ownerReferences?.length ?? 0) > 0 || finalizers?.some((one) => one === FOREGROUND || one === ORPHAN) === true) everything.push({ type, object });
     }
   }
   const lives = new Map<string, Promise<boolean>>();
@@ -34,20 +30,20 @@ export async function collect(cluster: Cluster): Promise<void> {
     if (found === undefined) lives.set(owner.uid, (found = isThere(cluster, owner, namespace)));
     return found;
   };
-  for (const { resource, object } of everything) {
+  for (const { type, object } of everything) {
     const { ownerReferences = [], namespace = "", deletionTimestamp, finalizers = [], uid } = object.metadata;
     const dependents = everything.filter((one) => one.object.metadata.ownerReferences?.some((owner) => owner.uid === uid) === true);
     if (deletionTimestamp !== undefined && finalizers.includes(FOREGROUND)) {
       const blocking = dependents.filter((one) => one.object.metadata.ownerReferences!.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true));
-      for (const { resource: of, object: dependent } of dependents)
+      for (const { type: of, object: dependent } of dependents)
         if (dependent.metadata.deletionTimestamp === undefined)
-          await cluster.remove(of.type.group, of.type.plural, dependent, "garbage-collector-controller", { propagation: "Foreground" });
-      if (blocking.length === 0) await release(cluster, resource, object, FOREGROUND);
+          await cluster.remove(of.group, of.plural, dependent, "garbage-collector-controller", { propagation: "Foreground" });
+      if (blocking.length === 0) await release(cluster, type, object, FOREGROUND);
       continue;
     }
     if (deletionTimestamp !== undefined && finalizers.includes(ORPHAN)) {
       for (const one of dependents) await disown(cluster, one, [uid ?? ""]);
-      await release(cluster, resource, object, ORPHAN);
+      await release(cluster, type, object, ORPHAN);
       continue;
     }
     if (ownerReferences.length === 0 || deletionTimestamp !== undefined) continue;
@@ -65,28 +61,24 @@ export async function collect(cluster: Cluster): Promise<void> {
     if (lost.length > 0 && lost.length < ownerReferences.length)
       await disown(
         cluster,
-        { resource, object },
+        { type, object },
         lost.map(({ uid: gone }) => gone),
       );
-    else if (!there.some(Boolean)) await removeIfStillOwned(cluster, { resource, object });
+    else if (!there.some(Boolean)) await removeIfStillOwned(cluster, { type, object });
   }
 }
 
 /** Since the list was made an owner may have let it go, also in this very round: what it is now decides. */
-async function removeIfStillOwned(cluster: Cluster, { resource, object }: { readonly resource: Resource; readonly object: KubeObject }): Promise<void> {
+async function removeIfStillOwned(cluster: Cluster, { type, object }: { readonly type: Kind; readonly object: KubeObject }): Promise<void> {
   const { namespace = "", name = "", uid, ownerReferences } = object.metadata;
-  const now = await found(resource.reads.get(namespace, name));
+  const now = await cluster.read(type.group, type.plural, namespace, name, NAME);
   if (now?.metadata.uid !== uid || !sameJson(now?.metadata.ownerReferences, ownerReferences)) return;
-  await cluster.remove(resource.type.group, resource.type.plural, object, "garbage-collector-controller", {
+  await cluster.remove(type.group, type.plural, object, "garbage-collector-controller", {
     resourceVersion: now?.metadata.resourceVersion ?? "",
   });
 }
 
-async function disown(
-  cluster: Cluster,
-  { resource: { type }, object }: { readonly resource: Resource; readonly object: KubeObject },
-  uids: readonly string[],
-): Promise<void> {
+async function disown(cluster: Cluster, { type, object }: { readonly type: Kind; readonly object: KubeObject }, uids: readonly string[]): Promise<void> {
   await cluster.change(type.group, type.plural, object, "", NAME, (now) => {
     const left = now.metadata.ownerReferences?.filter((owner) => !uids.includes(owner.uid)) ?? [];
     const { ownerReferences: _, ...metadata } = now.metadata;
@@ -94,7 +86,7 @@ async function disown(
   });
 }
 
-async function release(cluster: Cluster, { type }: Resource, object: KubeObject, finalizer: string): Promise<void> {
+async function release(cluster: Cluster, type: Kind, object: KubeObject, finalizer: string): Promise<void> {
   await cluster.change(type.group, type.plural, object, "", NAME, (now) => ({
     ...now,
     metadata: { ...now.metadata, finalizers: (now.metadata.finalizers ?? []).filter((one) => one !== finalizer) },
@@ -102,17 +94,8 @@ async function release(cluster: Cluster, { type }: Resource, object: KubeObject,
 }
 
 async function isThere(cluster: Cluster, owner: OwnerReference, namespace: string): Promise<boolean> {
-  const resource = cluster.api.byKind(owner.apiVersion, owner.kind);
+  const type = await cluster.door.byKind(owner.apiVersion, owner.kind);
   // a kind that is not served cannot be judged
-  if (resource === undefined) return true;
-  return (await found(resource.reads.get(resource.type.namespaced ? namespace : "", owner.name)))?.metadata.uid === owner.uid;
-}
-
-async function found(reading: Promise<KubeObject>): Promise<KubeObject | undefined> {
-  try {
-    return await reading;
-  } catch (error) {
-    if (error instanceof ApiError && error.code === 404) return undefined;
-    throw error;
-  }
+  if (type === undefined) return true;
+  return (await cluster.read(type.group, type.plural, type.namespaced ? namespace : "", owner.name, NAME))?.metadata.uid === owner.uid;
 }

@@ -2,113 +2,113 @@
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
-import type { Api } from "../server/api.ts";
-import { microTimeText, numberAt, textAt } from "../server/kube-object.ts";
-import { controllerAct } from "../server/trace-act.ts";
+import { type JsonMap, microTimeText, numberAt, textAt } from "../server/kube-object.ts";
+import type { Door } from "./door.ts";
 
-const LEASE_S = 15;
-const RETRY_MS = 2000;
+export interface LeaderOptions {
+  readonly door: Door;
+  readonly clock: Clock;
+  /** of the lease in kube-system, and of the program */
+  readonly name: string;
+  readonly identity: string;
+  readonly onChange: (leads: boolean) => void;
+  /** told once of each new reason why the lease cannot be read or written */
+  readonly onFailure?: (why: string) => void;
+}
+
+const GROUP = "coordination.k8s.io";
 const NAMESPACE = "kube-system";
+const LEASE_S = 15;
+const RENEW_DEADLINE_MS = 10_000;
+const RETRY_MS = 2000;
+/** An API server that starts at the same time is looked for more often. */
+const FIRST_RETRY_MS = 400;
+const FIRST_RETRIES = 25;
 
 export class Leader {
-  private held = false;
+  private held: KubeObject | undefined;
   private timer: Timer | undefined;
+  private running: Promise<void> | undefined;
   private over = false;
-  /** what was seen of another's lease, and when by our own clock: clocks of hosts differ */
-  private seen: { readonly record: string; readonly at: number } | undefined;
+  private rounds = 0;
+  private failure = "";
   private renewedAt = 0;
 
-  constructor(
-    private readonly api: Api,
-    private readonly clock: Clock,
-    private readonly name: string,
-    private readonly identity: string,
-    private readonly onChange: (leads: boolean) => void,
-  ) {}
+  constructor(private readonly options: LeaderOptions) {}
 
   get leads(): boolean {
-    return this.held;
+    return this.held !== undefined && !this.over;
   }
 
   start(): void {
-    void this.round();
+    this.running = this.round();
+  }
+
+  /** As a process that is killed: the others wait for the lease to run out. */
+  abandon(): void {
+    this.over = true;
+    this.timer?.cancel();
   }
 
   /** Gives the lease back, so that another one need not wait. */
   async close(): Promise<void> {
-    this.over = true;
-    this.timer?.cancel();
-    if (!this.held) return;
-    this.turn(false);
-    await this.write((lease) => ({ ...lease, spec: { ...(lease["spec"] as object), holderIdentity: "", leaseDurationSeconds: 1 } })).catch(ignoreApi);
+    this.abandon();
+    await this.running;
+    if (this.held !== undefined) await this.write(this.held, { holderIdentity: "", leaseDurationSeconds: 1 }).catch(ignoreApi);
   }
 
   private async round(): Promise<void> {
+    const { clock, onFailure } = this.options;
     try {
-      await this.attempt();
+      this.turn(await this.attempt());
+      this.failure = "";
     } catch (error) {
       ignoreApi(error);
+      if (error.message !== this.failure && !this.over) onFailure?.(error.message);
+      this.failure = error.message;
       // the store is away: who cannot renew must stop before another one may begin
-      if (this.held && this.clock.monotonic() - this.renewedAt > (LEASE_S - 5) * 1000) this.turn(false);
+      if (clock.monotonic() - this.renewedAt > RENEW_DEADLINE_MS) this.turn(undefined);
     }
-    if (!this.over) this.timer = this.clock.after(RETRY_MS, () => void this.round());
+    const soon = this.failure !== "" && ++this.rounds < FIRST_RETRIES;
+    if (!this.over) this.timer = clock.after(soon ? FIRST_RETRY_MS : RETRY_MS, () => this.start());
   }
 
-  private async attempt(): Promise<void> {
-    const { reads, writes } = this.api.named("coordination.k8s.io", "leases")!;
-    const now = microTimeText(this.clock.now());
+  /** @returns the lease, where it is ours */
+  private async attempt(): Promise<KubeObject | undefined> {
+    const { door, clock, name, identity } = this.options;
+    const now = microTimeText(clock.now());
+    const ours = { holderIdentity: identity, leaseDurationSeconds: LEASE_S, renewTime: now };
     let lease: KubeObject;
     try {
-      lease = await reads.get(NAMESPACE, this.name);
+      lease = await door.get(GROUP, "leases", NAMESPACE, name, name);
     } catch (error) {
       if (!(error instanceof ApiError) || error.code !== 404) throw error;
-      const spec = { holderIdentity: this.identity, leaseDurationSeconds: LEASE_S, acquireTime: now, renewTime: now, leaseTransitions: 0 };
-      await writes.create(
-        NAMESPACE,
-        { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: this.name, namespace: NAMESPACE }, spec },
-        { manager: this.name, dryRun: false, fieldValidation: "Ignore", warn: () => undefined },
-      );
-      this.got();
-      return;
+      const spec = { ...ours, acquireTime: now, leaseTransitions: 0 };
+      return door.create(GROUP, "leases", { apiVersion: `${GROUP}/v1`, kind: "Lease", metadata: { name, namespace: NAMESPACE }, spec }, name);
     }
     const holder = textAt(lease, "spec.holderIdentity");
-    const record = `${holder} ${textAt(lease, "spec.renewTime")}`;
-    if (this.seen?.record !== record) this.seen = { record, at: this.clock.monotonic() };
-    const expired = this.clock.monotonic() - this.seen.at > numberAt(lease, "spec.leaseDurationSeconds", LEASE_S) * 1000;
-    if (holder !== "" && holder !== this.identity && !expired) {
-      this.turn(false);
-      return;
-    }
-    const own = holder === this.identity;
-    await this.write((found) => {
+    if (holder === identity) return this.write(lease, ours);
+    // All hosts of a lab have one clock, so the time in the lease can be believed: a lab that is opened again has its leader at once.
+    const age = clock.now() - Date.parse(textAt(lease, "spec.renewTime"));
+    if (holder !== "" && Math.abs(age) <= numberAt(lease, "spec.leaseDurationSeconds", LEASE_S) * 1000) return undefined;
+    return this.write(lease, { ...ours, acquireTime: now, leaseTransitions: numberAt(lease, "spec.leaseTransitions", 0) + 1 });
+  }
+
+  private write(lease: KubeObject, spec: JsonMap): Promise<KubeObject> {
+    return this.options.door.change(GROUP, "leases", lease, "", this.options.name, (found) => {
       if (found.metadata.resourceVersion !== lease.metadata.resourceVersion) throw new ApiError(409, "Conflict", "another one was faster");
-      const spec = found["spec"] as Record<string, unknown>;
-      const taken = own ? {} : { acquireTime: now, leaseTransitions: numberAt(found, "spec.leaseTransitions", 0) + 1 };
-      return { ...found, spec: { ...spec, holderIdentity: this.identity, leaseDurationSeconds: LEASE_S, renewTime: now, ...taken } };
+      return { ...found, spec: { ...(found["spec"] as JsonMap), ...spec } };
     });
-    this.got();
   }
 
-  private async write(make: (lease: KubeObject) => KubeObject): Promise<void> {
-    const start = { ...controllerAct(this.name, "update"), group: "coordination.k8s.io", resource: "leases", namespace: NAMESPACE, name: this.name };
-    const { writes } = this.api.named("coordination.k8s.io", "leases")!;
-    await this.api.trace.during(start, () =>
-      writes.change(NAMESPACE, this.name, "", { manager: this.name, dryRun: false, fieldValidation: "Ignore", warn: () => undefined }, make),
-    );
-  }
-
-  private got(): void {
-    this.renewedAt = this.clock.monotonic();
-    this.turn(true);
-  }
-
-  private turn(leads: boolean): void {
-    if (leads === this.held) return;
-    this.held = leads;
-    this.onChange(leads);
+  private turn(lease: KubeObject | undefined): void {
+    const changed = (lease === undefined) !== (this.held === undefined);
+    this.held = lease;
+    if (lease !== undefined) this.renewedAt = this.options.clock.monotonic();
+    if (changed && !this.over) this.options.onChange(lease !== undefined);
   }
 }
 
-function ignoreApi(error: unknown): void {
+function ignoreApi(error: unknown): asserts error is ApiError {
   if (!(error instanceof ApiError)) throw error;
 }

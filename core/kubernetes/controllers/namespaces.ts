@@ -1,6 +1,5 @@
 /** Namespaces that are going take everything in them with them (kubernetes pkg/controller/namespace); those that stay have a service account "default" and the root certificate. */
 import { at, listAt, type JsonMap, sameJson } from "../server/kube-object.ts";
-import { EVERYTHING } from "../server/list-options.ts";
 import type { Cluster } from "./cluster.ts";
 
 const NAME = "namespace-controller";
@@ -59,9 +58,9 @@ async function publishRootCa(cluster: Cluster, namespace: string, rootCa: string
 /** Deletes all objects of a namespace. @returns how many were found */
 async function empty(cluster: Cluster, namespace: string): Promise<number> {
   let found = 0;
-  for (const type of cluster.api.stored) {
+  for (const type of await cluster.door.stored()) {
     if (!type.namespaced) continue;
-    const { items } = await cluster.api.resource(type.group, type.version, type.plural)!.reads.list(namespace, EVERYTHING);
+    const items = await cluster.door.list(type.group, type.plural, namespace);
     found += items.length;
     for (const object of items)
       if (object.metadata.deletionTimestamp === undefined || type.plural === "pods")

@@ -8,8 +8,10 @@ import { isReady } from "../server/conditions.ts";
 import { noEncryption } from "../server/encryption-config.ts";
 import { MemoryStore } from "../server/testing/memory-store.ts";
 import { plainKinds } from "../server/testing/plain-kinds.ts";
-import { Cluster } from "./cluster.ts";
-import { PretendedKubelet } from "./kubelet.ts";
+import { Cluster, MIRRORED } from "./cluster.ts";
+import { InnerDoor } from "./inner-door.ts";
+import { PretendedNode } from "./pretended/node.ts";
+import { PretendedPods } from "./pretended/pods.ts";
 import { NodeLifecycle } from "./nodes.ts";
 import { taintsOf } from "./taints.ts";
 
@@ -20,7 +22,7 @@ const clock: Clock = { now: () => nodeClock.now() + ahead, monotonic: () => node
 let api: Api;
 let cluster: Cluster;
 let lifecycle: NodeLifecycle;
-let kubelets: Record<string, PretendedKubelet>;
+let kubelets: Record<string, readonly { sync(): Promise<number> }[]>;
 
 const make = (plural: string, namespace: string, body: object): Promise<unknown> => api.named("", plural)!.writes.create(namespace, { ...body }, context);
 const pod = (name: string): KubeObject | undefined => cluster.get("pods", "default", name);
@@ -35,7 +37,7 @@ const taints = (node: string): string[] =>
 async function pass(seconds: number, ...alive: string[]): Promise<void> {
   for (let left = seconds; left > 0; left -= 10) {
     ahead += 10_000;
-    for (const worker of [...alive.map((name) => kubelets[name]!), lifecycle]) {
+    for (const worker of [...alive.flatMap((name) => kubelets[name]!), lifecycle]) {
       await worker.sync();
       await cluster.settle();
     }
@@ -48,15 +50,11 @@ beforeEach(async () => {
   const store = new MemoryStore();
   const around = { root: "/registry", transformerFor: noEncryption, eventTtl: 3600, watchCache: false, ips: new ClusterIps("10.96.0.0/24") };
   api = new Api({ ...around, store, kinds: plainKinds, clock, draw: () => 0.5, newUid: () => `uid-${++uid}`, log: () => undefined });
-  cluster = new Cluster(
-    api,
-    clock,
-    () => 0.5,
-    () => undefined,
-    () => undefined,
-  );
+  cluster = new Cluster({ door: new InnerDoor(api), mirrored: MIRRORED, clock, draw: () => 0.5, log: () => undefined });
   lifecycle = new NodeLifecycle(cluster);
-  kubelets = Object.fromEntries(["m1", "m2"].map((name) => [name, new PretendedKubelet(cluster, { name, address: "127.0.0.1" })]));
+  kubelets = Object.fromEntries(
+    ["m1", "m2"].map((name) => [name, [PretendedNode, PretendedPods].map((Part) => new Part(cluster, { name, address: "127.0.0.1" }))]),
+  );
   for (const name of ["default", "kube-node-lease"]) await make("namespaces", "", { metadata: { name } });
   await make("serviceaccounts", "default", { metadata: { name: "default" } });
   const unreachable = { key: "node.kubernetes.io/unreachable", operator: "Exists", effect: "NoExecute" };

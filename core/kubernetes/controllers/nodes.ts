@@ -46,7 +46,10 @@ export class NodeLifecycle {
   /** pods that have to leave, by uid */
   private doomed = new Map<string, number>();
 
-  constructor(private readonly cluster: Cluster) {}
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly graceMs = NODE_LEASE_S * 1000,
+  ) {}
 
   /** @returns ms until a pod has to leave */
   async sync(): Promise<number> {
@@ -76,7 +79,7 @@ export class NodeLifecycle {
     const now = cluster.clock.monotonic();
     const known = this.heard.get(name);
     if (known?.renewed !== renewed) this.heard.set(name, { renewed, at: now });
-    else if (now - known.at > NODE_LEASE_S * 1000 && !isSilent(node)) {
+    else if (now - known.at > this.graceMs && !isSilent(node)) {
       const words = listAt(node, "status.conditions").length === 0 ? NEVER_HEARD : SILENT;
       await cluster.change("", "nodes", node, "status", NAME, (found) => withStatusCondition(found, { type: "Ready", ...words }, cluster.now()));
       await cluster.tell(node, "Normal", "NodeNotReady", `Node ${name} status is now: NodeNotReady`, NAME);

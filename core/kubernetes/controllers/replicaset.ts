@@ -20,7 +20,8 @@ async function syncKind(cluster: Cluster, { group, plural, name }: (typeof KINDS
     const wanted = numberAt(set, "spec.replicas", 1);
     for (let count = pods.length; count < wanted; count++) {
       const pod = await cluster.create("", "pods", podFrom(set), name);
-      if (pod !== undefined) await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, name);
+      if (pod === undefined) break;
+      await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, name);
     }
     for (const pod of dispensable(pods, pods.length - wanted)) {
       await cluster.remove("", "pods", pod, name);

@@ -10,6 +10,8 @@ import { messageNamed, messageOf } from "./table/registry.ts";
 
 type Json = Record<string, unknown>;
 
+const WEBHOOK = { failurePolicy: "Fail", matchPolicy: "Equivalent", namespaceSelector: {}, objectSelector: {}, timeoutSeconds: 10 };
+
 function set(object: Json, values: Json): void {
   for (const [name, value] of Object.entries(values)) {
     if (object[name] === undefined || object[name] === null || object[name] === "") object[name] = structuredClone(value);
@@ -210,6 +212,20 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
     labelsFromTemplate(job, spec);
   },
   "batch.CronJobSpec": (spec) => set(spec, { concurrencyPolicy: "Allow", suspend: false, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 }),
+  "core.LimitRangeItem": (item) => {
+    if (item["type"] !== "Container") return;
+    for (const [to, from] of [
+      ["default", "max"],
+      ["defaultRequest", "default"],
+      ["defaultRequest", "min"],
+    ] as const)
+      if (isObject(item[from])) set(inner(item, to), item[from]);
+  },
+  "admissionregistration.MutatingWebhook": (hook) => set(hook, { ...WEBHOOK, reinvocationPolicy: "Never" }),
+  "admissionregistration.ValidatingWebhook": (hook) => set(hook, WEBHOOK),
+  "admissionregistration.RuleWithOperations": (rule) => set(rule, { scope: "*" }),
+  "admissionregistration.ServiceReference": (service) => set(service, { port: 443 }),
+  "apiregistration.ServiceReference": (service) => set(service, { port: 443 }),
   "rbac.RoleBinding": roleRef,
   "rbac.ClusterRoleBinding": roleRef,
   "discovery.EndpointPort": (port) => set(port, { name: "", protocol: "TCP" }),

@@ -9,7 +9,7 @@ export { goSource, goText } from "./go-text.ts";
 export { jsonMerge, jsonPatch } from "./json-patches.ts";
 export { openapiV2, openapiV2Json, openapiV3, openapiV3Index } from "./openapi.ts";
 export { serverSideApply, trackUpdate, type ApplyConflict } from "./ownership.ts";
-export { parseQuantity } from "./quantity.ts";
+export { parseQuantity, printQuantity, type Quantity } from "./quantity.ts";
 export { RESOURCES } from "./resources.ts";
 export { schemaOfCrd, type Schema } from "./schema.ts";
 export { decodeProtobuf, decodeStored, encodeProtobuf, encodeStored, encodeWatchEvent } from "./stored.ts";

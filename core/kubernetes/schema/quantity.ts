@@ -8,7 +8,7 @@ const DECIMAL: readonly string[] = ["n", "u", "m", "", "k", "M", "G", "T", "P", 
 const NANO = 1_000_000_000n;
 const MAX = ((1n << 63n) - 1n) * NANO;
 
-interface Quantity {
+export interface Quantity {
   readonly nanos: bigint;
   readonly format: "decimal" | "binary" | "exponent";
 }
@@ -42,7 +42,7 @@ export function parseQuantity(text: string): Quantity | undefined {
   return { nanos: sign === "-" ? -nanos : nanos, format };
 }
 
-function printQuantity({ nanos, format }: Quantity): string {
+export function printQuantity({ nanos, format }: Quantity): string {
   if (nanos === 0n) return "0";
   const negative = nanos < 0n;
   const size = negative ? -nanos : nanos;

@@ -132,7 +132,8 @@ export function decodeProtobuf(body: Buffer): KubeObject {
 export function encodeStored(object: KubeObject): Buffer {
   const { resourceVersion: _, selfLink: __, ...metadata } = object.metadata;
   const stored = { ...object, metadata };
-  if (messageOf(object.apiVersion, object.kind) !== undefined) return encodeProtobuf(stored);
+  // Kubernetes' aggregator has a store of its own making, which writes JSON
+  if (messageOf(object.apiVersion, object.kind) !== undefined && object.kind !== "APIService") return encodeProtobuf(stored);
   return Buffer.from(`${JSON.stringify(stored)}\n`);
 }
 

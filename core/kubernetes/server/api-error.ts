@@ -11,7 +11,7 @@ export interface Subject {
 }
 
 export interface Cause {
-  readonly reason: string;
+  readonly reason?: string;
   readonly message: string;
   readonly field?: string;
 }

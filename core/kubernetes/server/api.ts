@@ -4,12 +4,12 @@
  */
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
-import { StandardAdmission } from "./admission.ts";
+import { type AdmissionWays, StandardAdmission, USUAL_PLUGINS } from "./admission/index.ts";
 import type { ClusterIps } from "./cluster-ips.ts";
 import type { TransformerFor } from "./encryption-config.ts";
 import type { KeyValueStore } from "./key-value-store.ts";
 import type { Kinds } from "./kinds.ts";
-import { timeText } from "./kube-object.ts";
+import { at, type JsonMap, textAt, timeText } from "./kube-object.ts";
 import { established, isEstablished } from "./naming.ts";
 import { Reads, type WatchSink } from "./reads.ts";
 import { EVERYTHING } from "./list-options.ts";
@@ -19,6 +19,7 @@ import { WatchCache } from "./watch-cache.ts";
 import { Trace } from "./trace.ts";
 import { controllerAct } from "./trace-act.ts";
 import { type Surroundings, Writes } from "./writes.ts";
+import type { ObjectName } from "../../ground/probe/apiserver-channel.ts";
 
 export interface ApiOptions {
   readonly store: KeyValueStore;
@@ -38,6 +39,10 @@ export interface ApiOptions {
   readonly log: (text: string) => void;
   /** absent: nobody can look */
   readonly trace?: Trace;
+  /** admission plugins that are on; absent: the usual ones */
+  readonly plugins?: ReadonlySet<string>;
+  /** absent: no webhook can be reached */
+  readonly post?: AdmissionWays["post"];
 }
 
 export interface Resource {
@@ -69,10 +74,19 @@ export class Api {
     this.trace.caches = () => [...this.caches.values()].map((cache) => cache.fact());
     const newSuffix = (): string => Array.from({ length: 5 }, () => ALPHABET[Math.floor(draw() * ALPHABET.length)]).join("");
     const admission = new StandardAdmission({
-      namespace: (name) => this.resource("", "v1", "namespaces")!.reads.get("", name, "").catch(orUndefined),
-      services: async () => (await this.resource("", "v1", "services")!.reads.list("", EVERYTHING)).items,
-      priorityClasses: async () => (await this.named("scheduling.k8s.io", "priorityclasses")!.reads.list("", { ...EVERYTHING, resourceVersion: "0" })).items,
+      plugins: options.plugins ?? new Set(USUAL_PLUGINS),
+      changed: (plugin) => this.trace.current?.admitted.push(plugin),
+      find: (group, plural, namespace, name) => this.named(group, plural)!.reads.get(namespace, name, "").catch(orUndefined),
+      list: async (group, plural, namespace) => (await this.named(group, plural)!.reads.list(namespace, EVERYTHING)).items,
+      cached: async (group, plural) =>
+        (await this.trace.outside(() => this.named(group, plural)!.reads.list("", { ...EVERYTHING, resourceVersion: "0" }))).items,
+      changeQuota: async ({ metadata }, dryRun, make) => {
+        const context = { manager: "kube-apiserver", dryRun, fieldValidation: "Ignore", warn: () => undefined } as const;
+        await this.named("", "resourcequotas")!.writes.change(metadata.namespace!, metadata.name!, "status", context, make);
+      },
       serviceAccount: (namespace, name) => this.resource("", "v1", "serviceaccounts")!.reads.get(namespace, name, "").catch(orUndefined),
+      post: options.post ?? (() => Promise.reject(new Error("connect: network is unreachable"))),
+      newUid,
       pause: (ms) => new Promise((resolve) => void clock.after(ms, resolve)),
       ips: options.ips,
       draw,
@@ -115,6 +129,22 @@ export class Api {
   byKind(apiVersion: string, kind: string): Resource | undefined {
     const [version, group = ""] = apiVersion.split("/").reverse() as [string, string?];
     return [...this.resources.values()].find(({ type }) => type.group === group && type.version === version && type.kind === kind);
+  }
+
+  /** What an object belongs to, or an Event is about, for whoever follows a change through the controllers. */
+  ownersOf(object: JsonMap): ObjectName[] {
+    const { namespace = "", ownerReferences = [] } = (object["metadata"] ?? {}) as KubeObject["metadata"];
+    return [...ownerReferences, at(object, "involvedObject")]
+      .filter((owner) => textAt(owner, "kind") !== "")
+      .map((owner) => {
+        const type = this.byKind(textAt(owner, "apiVersion"), textAt(owner, "kind"))?.type;
+        return {
+          group: type?.group ?? "",
+          resource: type?.plural ?? textAt(owner, "kind"),
+          namespace: type?.namespaced === false ? "" : namespace,
+          name: textAt(owner, "name"),
+        };
+      });
   }
 
   /** Follows CustomResourceDefinitions from now on. */

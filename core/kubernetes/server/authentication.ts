@@ -47,26 +47,30 @@ export class Authentication {
 
   constructor(private readonly options: AuthenticationOptions) {}
 
-  /** @throws ApiError 401 */
-  async user(request: IncomingMessage): Promise<User> {
+  /** @param by told how he is known @throws ApiError 401 */
+  async user(request: IncomingMessage, by: (how: string) => void = () => undefined): Promise<User> {
     const { options } = this;
     const certificate = this.certificate(request.socket as TLSSocket);
     if (certificate !== undefined && options.frontProxy?.authorities.has(certificate.authority) === true) {
       const user = proxied(request.headers, certificate, options.frontProxy);
+      by("front proxy");
       if (user !== undefined) return user;
     }
     if (certificate !== undefined && options.authorities.has(certificate.authority)) {
       const user = certificateUser(certificate.subject);
+      by("client certificate");
       if (user !== undefined) return user;
     }
     const [, token] = /^Bearer\s+(.+)$/i.exec(request.headers.authorization ?? "") ?? [];
     if (token !== undefined) {
       const judged = await this.judge(token.trim());
+      by(BOOTSTRAP.test(token.trim()) ? "bootstrap token" : options.tokens.has(token.trim()) ? "token file" : "service account token");
       if (judged === undefined || "failure" in judged) throw unauthorized();
       return judged.user;
     }
     if (certificate !== undefined && certificate.authority === "" && options.authorities.size > 0) throw unauthorized();
     if (!options.anonymous) throw unauthorized();
+    by("no credentials");
     return ANONYMOUS;
   }
 

@@ -27,7 +27,7 @@ const VALIDATIONS = ["", "Ignore", "Strict", "Warn"];
 const OPTIONS: Readonly<Record<string, string>> = { create: "CreateOptions", update: "UpdateOptions", patch: "PatchOptions" };
 
 /** How this request wants its write (apimachinery meta/v1/validation). @throws ApiError 422 */
-export function writeContext({ request, query, warnings, info }: Call): WriteContext {
+export function writeContext({ request, query, warnings, info, user }: Call): WriteContext {
   const causes: Cause[] = [];
   const wish = query.get("fieldValidation") ?? "";
   const isApply = mediaType(request.headers["content-type"]) === "application/apply-patch+yaml";
@@ -50,6 +50,7 @@ export function writeContext({ request, query, warnings, info }: Call): WriteCon
   return {
     manager: manager === "" && !isApply ? agent : manager,
     dryRun,
+    user,
     fieldValidation: (wish === "" ? "Warn" : wish) as WriteContext["fieldValidation"],
     warn: (text) => void warnings.push(text),
   };

@@ -1,12 +1,15 @@
 /** Discovery: which groups, versions and resources there are (/api, /apis and below), plain and aggregated (apidiscovery.k8s.io/v2). */
 import type { JsonMap } from "./kube-object.ts";
 import { groupVersion, type ServedType } from "./served-type.ts";
+import { KUBERNETES_VARIABLE, KUBERNETES_VERSION, kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
+
+const release = process.env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
 
 /** As kube-apiserver of this version answers /version; the compiler that it names is ours. */
 export const VERSION = {
   major: "1",
-  minor: "32",
-  gitVersion: "v1.32.4+quorum-lab",
+  minor: String(kubernetesMinor(release)),
+  gitVersion: `${release}+quorum-lab`,
   gitCommit: "",
   gitTreeState: "clean",
   buildDate: "2025-04-22T16:02:27Z",

@@ -8,7 +8,7 @@ import type { Clock } from "../../ground/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, forbidden, internal, methodNotAllowed, noSuchResource, type Status } from "./api-error.ts";
 import type { Api, Resource } from "./api.ts";
-import { IMMORTAL } from "./admission.ts";
+import { IMMORTAL } from "./admission/index.ts";
 import { Answers } from "./answers.ts";
 import type { Audit, AuditedRequest } from "./audit.ts";
 import { actingAs, type Authentication } from "./authentication.ts";
@@ -30,6 +30,7 @@ import { BUILT_IN, fieldsOf, typeName } from "./served-type.ts";
 import type { ServiceAccountTokens } from "./service-account-tokens.ts";
 import { Subresources } from "./subresources.ts";
 import { answerWatch } from "./watch-response.ts";
+import { type ActStart, controllerBehind } from "./trace-act.ts";
 
 export interface HandlerOptions {
   readonly api: Api;
@@ -113,22 +114,26 @@ export class Handler {
     let audited: AuditedRequest | undefined;
     let failure: ApiError | undefined;
     const warnings: string[] = [];
-    const act = api.trace.begin({
-      from: "http",
-      verb: info.verb,
-      group: info.group,
-      resource: info.plural,
-      subresource: info.subresource,
-      namespace: info.namespace,
-      name: info.name,
-      uri,
-      ...clientOf(request),
-    });
+    const client = clientOf(request);
+    // what the parts of a cluster read, all the time, is no news
+    const act =
+      client.from === "controller" && ["get", "list", "watch"].includes(info.verb)
+        ? undefined
+        : api.trace.begin({
+            verb: info.verb,
+            group: info.group,
+            resource: info.plural,
+            subresource: info.subresource,
+            namespace: info.namespace,
+            name: info.name,
+            uri,
+            ...client,
+          });
     const ended = meters.begin(info);
     const id = newUid();
     response.setHeader("Audit-Id", id);
     try {
-      const sender = await this.options.authentication.user(request);
+      const sender = await this.options.authentication.user(request, (how) => void (act && (act.knownBy = how)));
       user = await actingAs(request.headers, sender, this.options.authorize, refuse);
       audited = {
         id,
@@ -174,7 +179,7 @@ export class Handler {
     await this.answers.failure(response, request.headers.accept ?? "", error, warnings);
   }
 
-  private async authorizeCall({ info, user, request }: Call): Promise<void> {
+  private async authorizeCall({ info, user, request, act }: Call): Promise<void> {
     const verb = info.isResource && request.headers["content-type"]?.startsWith("application/apply-patch") === true ? "patch" : info.verb;
     const attributes = {
       verb,
@@ -185,7 +190,7 @@ export class Handler {
       name: info.name,
       path: info.isResource ? "" : info.path,
     };
-    if (!(await this.options.authorize(user, attributes))) refuse(user, attributes);
+    if (!(await this.options.authorize(user, attributes, (rule) => void (act && (act.allowedBy = rule))))) refuse(user, attributes);
   }
 
   /** @throws ApiError 404, 405 */
@@ -276,6 +281,7 @@ export class Handler {
 
   private async answer(call: Call, { type }: Resource, code: number, object: KubeObject): Promise<void> {
     call.act?.about(object.metadata);
+    if (call.act !== undefined && call.info.verb !== "get") call.act.owners = this.options.api.ownersOf(object);
     await this.answers.object(call, type, code, object);
   }
 
@@ -299,7 +305,6 @@ export class Handler {
     // what is told of a request is told when it is over: of a watch, that it was opened
     call.act?.end(200);
     const stream = api.trace.stream({
-      from: "http",
       group: info.group,
       resource: info.plural,
       namespace: info.namespace,
@@ -324,7 +329,8 @@ export class Handler {
     const { info } = call;
     if (typeName(resource.type) === "namespaces" && IMMORTAL.includes(info.name))
       throw forbidden(resource.type, info.name, "this namespace may not be deleted");
-    const gone = await resource.writes.delete(info.namespace, info.name, await this.deleteOptions(call, resource));
+    const options = await this.deleteOptions(call, resource);
+    const gone = await resource.writes.delete(info.namespace, info.name, options, { ...writeContext(call), dryRun: options.dryRun });
     if (isStatus(gone)) await this.answers.plain(call, 200, gone);
     else await this.answer(call, resource, 200, gone);
   }
@@ -357,9 +363,16 @@ export class Handler {
 }
 
 /** Who asks, as it says itself; kubectl names its command, and gives all requests of one command the same session. */
-function clientOf({ headers }: IncomingMessage): { readonly agent: string; readonly command: string; readonly session: string } {
+function clientOf({ headers }: IncomingMessage): Pick<ActStart, "from" | "agent" | "command" | "session"> {
   const text = (value: string | string[] | undefined): string => (typeof value === "string" ? value : "");
-  return { agent: text(headers["user-agent"]), command: text(headers["kubectl-command"]), session: text(headers["kubectl-session"]) };
+  const agent = text(headers["user-agent"]);
+  const controller = controllerBehind(agent);
+  return {
+    from: controller === undefined ? "http" : "controller",
+    agent: controller ?? agent,
+    command: text(headers["kubectl-command"]),
+    session: text(headers["kubectl-session"]),
+  };
 }
 
 function isStatus(value: KubeObject | Status): value is Status {

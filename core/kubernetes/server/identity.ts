@@ -51,10 +51,14 @@ export interface RoleSource {
   list(plural: "roles" | "rolebindings" | "clusterroles" | "clusterrolebindings", namespace: string): Promise<readonly KubeObject[]>;
 }
 
-export type Authorize = (user: User, attributes: Attributes) => Promise<boolean>;
+/** @param by told what allows it */
+export type Authorize = (user: User, attributes: Attributes, by?: (rule: string) => void) => Promise<boolean>;
 
 /** --authorization-mode=AlwaysAllow */
-export const alwaysAllow: Authorize = () => Promise.resolve(true);
+export const alwaysAllow: Authorize = (_user, _attributes, by) => {
+  by?.("--authorization-mode=AlwaysAllow");
+  return Promise.resolve(true);
+};
 
 /** --authorization-always-allow-paths, by default; they are answered also while the roles cannot be read. */
 const ALWAYS = /^\/(healthz|livez|readyz)(\/.*)?$/;
@@ -67,10 +71,17 @@ export interface Rules {
 
 /** --authorization-mode=RBAC */
 export function rbac(source: RoleSource): Authorize {
-  return async (user, attributes) => {
-    if (user.groups.includes(MASTERS)) return true;
+  return async (user, attributes, by) => {
+    if (user.groups.includes(MASTERS)) {
+      by?.(`the group ${MASTERS}, which may do everything`);
+      return true;
+    }
     if (attributes.path !== "" && attributes.verb === "get" && ALWAYS.test(attributes.path)) return true;
-    for await (const rule of rulesOf(source, user, attributes.path === "" ? attributes.namespace : "")) if (allows(rule, attributes)) return true;
+    for await (const [rule, binding] of rulesOf(source, user, attributes.path === "" ? attributes.namespace : "")) {
+      if (!allows(rule, attributes)) continue;
+      by?.(`${binding.kind} "${binding.metadata.name!}" of ${textAt(binding, "roleRef.kind")} "${textAt(binding, "roleRef.name")}"`);
+      return true;
+    }
     return false;
   };
 }
@@ -83,7 +94,7 @@ export async function rulesFor(source: RoleSource, user: User, namespace: string
     resource.push({ verbs: ["*"], apiGroups: ["*"], resources: ["*"] });
     paths.push({ verbs: ["*"], nonResourceURLs: ["*"] });
   }
-  for await (const rule of rulesOf(source, user, namespace)) {
+  for await (const [rule] of rulesOf(source, user, namespace)) {
     const { verbs, nonResourceURLs, apiGroups, resources, resourceNames } = rule;
     if (listAt(rule, "nonResourceURLs").length > 0) paths.push({ verbs, nonResourceURLs });
     if (listAt(rule, "resources").length > 0)
@@ -92,17 +103,17 @@ export async function rulesFor(source: RoleSource, user: User, namespace: string
   return { resource, paths };
 }
 
-async function* rulesOf(source: RoleSource, user: User, namespace: string): AsyncGenerator<JsonMap> {
+async function* rulesOf(source: RoleSource, user: User, namespace: string): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
   for (const binding of await source.list("clusterrolebindings", "")) yield* granted(source, binding, user);
   if (namespace !== "") for (const binding of await source.list("rolebindings", namespace)) yield* granted(source, binding, user);
 }
 
-async function* granted(source: RoleSource, binding: KubeObject, user: User): AsyncGenerator<JsonMap> {
+async function* granted(source: RoleSource, binding: KubeObject, user: User): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
   if (!listAt(binding, "subjects").some((subject) => isSubject(subject, user, binding.metadata.namespace ?? ""))) return;
   const cluster = textAt(binding, "roleRef.kind") === "ClusterRole";
   const roles = await source.list(cluster ? "clusterroles" : "roles", cluster ? "" : (binding.metadata.namespace ?? ""));
   const role = roles.find(({ metadata }) => metadata.name === textAt(binding, "roleRef.name"));
-  for (const rule of listAt(role, "rules")) if (isMap(rule)) yield rule;
+  for (const rule of listAt(role, "rules")) if (isMap(rule)) yield [rule, binding];
 }
 
 function isSubject(subject: unknown, user: User, namespace: string): boolean {

@@ -16,7 +16,7 @@ function nodeOf(user: User): string {
 
 /** @param pods all of them, as they may be some moments old. @param rules what a node may do whatever it is about */
 export function nodeAuthorizer(pods: () => Promise<readonly KubeObject[]>, rules: readonly JsonMap[]): Authorize {
-  return async (user, attributes) => {
+  const decide: Authorize = async (user, attributes) => {
     const node = nodeOf(user);
     if (node === "") return false;
     const { group, resource, verb, name, namespace } = attributes;
@@ -29,6 +29,11 @@ export function nodeAuthorizer(pods: () => Promise<readonly KubeObject[]>, rules
       return (await pods()).some((pod) => pod.metadata.namespace === namespace && textAt(pod, "spec.nodeName") === node && namesIn(pod, resource).has(name));
     }
     return allowed(rules, attributes);
+  };
+  return async (user, attributes, by) => {
+    const may = await decide(user, attributes);
+    if (may) by?.("the Node authorizer");
+    return may;
   };
 }
 

@@ -2,13 +2,20 @@
 import type { KubeObject } from "../schema/index.ts";
 import { badRequest } from "./api-error.ts";
 import { isMap, listAt, textAt } from "./kube-object.ts";
+import { containersOf } from "./amounts.ts";
+import { isMirror } from "./strategies.ts";
 
 /** How the containers of pretended pods are named in their statuses. */
 export const PRETENDED = "quorum-lab://pretended";
 
+const WAITING: Readonly<Record<string, string>> = { ErrImagePull: "image can't be pulled", ImagePullBackOff: "trying and failing to pull image" };
+
 /** No kubelet can be asked about this pod: nothing of it runs. */
 export function isPretended(pod: KubeObject): boolean {
-  return listAt(pod, "status.containerStatuses").some((status) => textAt(status, "containerID").startsWith(PRETENDED));
+  return (
+    !isMirror(pod) &&
+    listAt(pod, "status.containerStatuses").some((status) => textAt(status, "containerID").startsWith(PRETENDED) || textAt(status, "containerID") === "")
+  );
 }
 
 /** @throws ApiError 400 */
@@ -16,9 +23,12 @@ export function podLog(pod: KubeObject, query: URLSearchParams): string {
   const containers = listAt(pod, "spec.containers").filter(isMap);
   const name = pod.metadata.name ?? "";
   const wanted = query.get("container") ?? textAt(containers[0], "name");
-  const container = containers.find((one) => one["name"] === wanted);
+  const container = containersOf(pod).find((one) => one["name"] === wanted);
   if (container === undefined) throw badRequest(`container ${wanted} is not valid for pod ${name}`);
   if (textAt(pod, "spec.nodeName") === "") throw badRequest(`pod ${name} does not have a host assigned`);
+  const status = [...listAt(pod, "status.initContainerStatuses"), ...listAt(pod, "status.containerStatuses")].find((one) => textAt(one, "name") === wanted);
+  const waits = textAt(status, "containerID") === "" ? textAt(status, "state.waiting.reason") : "";
+  if (waits !== "") throw badRequest(`container "${wanted}" in pod "${name}" is waiting to start: ${WAITING[waits] ?? waits}`);
   const started = textAt(pod, "status.startTime");
   const line = `(Quorum Lab) container ${wanted} of pod ${name} is pretended on node ${textAt(pod, "spec.nodeName")}: image ${textAt(container, "image")} was never pulled and nothing runs`;
   return `${/^(true|1)$/.test(query.get("timestamps") ?? "") ? `${started} ` : ""}${line}\n`;

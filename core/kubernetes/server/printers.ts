@@ -64,6 +64,13 @@ const accessModes = (object: KubeObject, path: string): string =>
 function podStatus(pod: KubeObject): string {
   let reason = textAt(pod, "status.reason") || textAt(pod, "status.phase") || "Unknown";
   if (maps(pod, "spec.schedulingGates").length > 0) reason = "SchedulingGated";
+  const first = maps(pod, "status.initContainerStatuses");
+  // one that goes on beside the others counts when it is ready
+  const initializing = first.findIndex((one) => at(one, "state.terminated.exitCode") !== 0 && one["ready"] !== true);
+  if (initializing >= 0 && pod.metadata.deletionTimestamp === undefined) {
+    const why = textAt(first[initializing], "state.terminated.reason") || textAt(first[initializing], "state.waiting.reason");
+    return `Init:${why === "" || why === "PodInitializing" ? `${initializing}/${first.length}` : why}`;
+  }
   let running = false;
   for (const status of [...maps(pod, "status.containerStatuses")].reverse()) {
     const waiting = textAt(status, "state.waiting.reason");
@@ -80,6 +87,40 @@ function podStatus(pod: KubeObject): string {
   if (pod.metadata.deletionTimestamp === undefined) return reason;
   return textAt(pod, "status.reason") === "NodeLost" ? "Unknown" : "Terminating";
 }
+
+function restarts(pod: KubeObject, now: number): string {
+  const statuses = maps(pod, podStatus(pod).startsWith("Init:") ? "status.initContainerStatuses" : "status.containerStatuses");
+  const times = statuses.reduce((sum, one) => sum + numberAt(one, "restartCount", 0), 0);
+  const last =
+    statuses
+      .map((one) => textAt(one, "lastState.terminated.finishedAt"))
+      .sort()
+      .at(-1) ?? "";
+  return times === 0 || last === "" ? String(times) : `${times} (${age(last, now)} ago)`;
+}
+
+/** Of a quota: its limits, or all else. */
+const quotaUse =
+  (ofLimits: boolean) =>
+  (quota: KubeObject): string =>
+    Object.entries((at(quota, "status.hard") ?? {}) as JsonMap)
+      .filter(([name]) => name.startsWith("limits.") === ofLimits)
+      .map(([name, hard]) => `${name}: ${String((at(quota, "status.used") as JsonMap | undefined)?.[name] ?? 0)}/${String(hard)}`)
+      .sort()
+      .join(", ");
+
+function requestState(request: KubeObject): string {
+  const has = (type: string): boolean => maps(request, "status.conditions").some((one) => one["type"] === type);
+  const decision = ["Denied", "Approved"].find(has) ?? "Pending";
+  return `${decision}${has("Failed") ? ",Failed" : ""}${textAt(request, "status.certificate") === "" ? "" : ",Issued"}`;
+}
+
+function availability(service: KubeObject): string {
+  const found = maps(service, "status.conditions").find((one) => one["type"] === "Available");
+  return found === undefined ? "Unknown" : found["status"] === "True" ? "True" : `${textAt(found, "status")} (${textAt(found, "reason")})`;
+}
+
+const WEBHOOKS = [NAME, size("Webhooks", "integer", "webhooks"), AGE];
 
 function nodeStatus(node: KubeObject): string {
   const condition = maps(node, "status.conditions").find((one) => one["type"] === "Ready");
@@ -228,7 +269,7 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     NAME,
     column("Ready", (pod) => `${maps(pod, "status.containerStatuses").filter((one) => one["ready"] === true).length}/${maps(pod, "spec.containers").length}`),
     column("Status", podStatus),
-    column("Restarts", (pod) => String(maps(pod, "status.containerStatuses").reduce((sum, one) => sum + numberAt(one, "restartCount", 0), 0))),
+    column("Restarts", restarts),
     AGE,
     wideText("IP", "status.podIP"),
     wideText("Node", "spec.nodeName"),
@@ -471,5 +512,26 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     AGE,
   ],
   limitranges: [NAME, { name: "Created At", type: "date", cell: ({ metadata }) => metadata.creationTimestamp ?? "" }],
-  resourcequotas: [NAME, AGE, column("Request", (quota) => pairs(at(quota, "spec.hard")))],
+  resourcequotas: [NAME, AGE, column("Request", quotaUse(false)), column("Limit", quotaUse(true))],
+  "certificatesigningrequests.certificates.k8s.io": [
+    NAME,
+    AGE,
+    text("SignerName", "spec.signerName"),
+    text("Requestor", "spec.username", ""),
+    column("RequestedDuration", (request) =>
+      at(request, "spec.expirationSeconds") === undefined ? NONE : humanDuration(numberAt(request, "spec.expirationSeconds", 0) * 1000),
+    ),
+    column("Condition", requestState),
+  ],
+  "mutatingwebhookconfigurations.admissionregistration.k8s.io": WEBHOOKS,
+  "validatingwebhookconfigurations.admissionregistration.k8s.io": WEBHOOKS,
+  "runtimeclasses.node.k8s.io": [NAME, text("Handler", "handler", ""), AGE],
+  "apiservices.apiregistration.k8s.io": [
+    NAME,
+    column("Service", (one) =>
+      at(one, "spec.service") === undefined ? "Local" : `${textAt(one, "spec.service.namespace")}/${textAt(one, "spec.service.name")}`,
+    ),
+    column("Available", availability),
+    AGE,
+  ],
 };

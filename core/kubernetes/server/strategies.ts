@@ -1,6 +1,6 @@
 /**
  * What the API server itself writes into an object of a certain kind before it is stored (kubernetes pkg/registry/*, strategy.go, and
- * the admission plugins ServiceAccount and DefaultTolerationSeconds). Pure: what needs other objects is in admission.ts.
+ * the admission plugins ServiceAccount and DefaultTolerationSeconds). Pure: what needs other objects is in admission/.
  */
 import type { KubeObject } from "../schema/index.ts";
 import { labelJob, nameClaims } from "./filled-forms.ts";
@@ -25,7 +25,7 @@ export function part(object: JsonMap, name: string): JsonMap {
 
 const EVICTED_AFTER_S = 300;
 
-function qosClass(pod: KubeObject): string {
+export function qosClass(pod: KubeObject): string {
   const containers = [...listAt(pod, "spec.containers"), ...listAt(pod, "spec.initContainers")];
   const amounts = (container: unknown, which: string): JsonMap => {
     const found = isMap(container) && isMap(container["resources"]) ? container["resources"][which] : undefined;
@@ -192,6 +192,14 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
       protect(claim, "kubernetes.io/pvc-protection");
     },
   },
+  "apiservices.apiregistration.k8s.io": {
+    create(service) {
+      const reason = isMap(part(service, "spec")["service"])
+        ? { status: "False", reason: "FailedDiscoveryCheck", message: "pods are pretended here: nothing answers behind a service" }
+        : { status: "True", reason: "Local", message: "Local APIServices are always available" };
+      service["status"] = { conditions: [{ type: "Available", lastTransitionTime: service.metadata.creationTimestamp, ...reason }] };
+    },
+  },
   "daemonsets.apps": daemonsets,
   "statefulsets.apps": { read: nameClaims },
   "jobs.batch": jobs,
@@ -203,7 +211,7 @@ function isCounted(type: ServedType): boolean {
   return (
     type.custom ||
     type.plural === "replicationcontrollers" ||
-    ["apps", "batch", "networking.k8s.io", "policy", "scheduling.k8s.io", "apiextensions.k8s.io"].includes(type.group)
+    ["apps", "batch", "networking.k8s.io", "policy", "scheduling.k8s.io", "admissionregistration.k8s.io", "apiextensions.k8s.io"].includes(type.group)
   );
 }
 
@@ -237,7 +245,7 @@ export function beforeCreate(type: ServedType, object: KubeObject): void {
 /** A request changes the part that its path is for: the object but for its status, or its status alone. */
 export function keepOtherParts(type: ServedType, object: KubeObject, old: KubeObject, subresource: string): void {
   if (subresource === "binding") return;
-  if (subresource === "status") {
+  if (subresource === "status" || subresource === "approval") {
     const { annotations, managedFields, resourceVersion, finalizers } = object.metadata;
     const { annotations: _, ...kept } = old.metadata;
     const metadata: KubeObject["metadata"] = {

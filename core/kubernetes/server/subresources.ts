@@ -45,6 +45,7 @@ export class Subresources {
     const { namespace, name } = info;
     switch (known.name) {
       case "status":
+      case "approval":
       case "ephemeralcontainers":
         if (info.verb === "get") await answers.object(call, type, 200, await reads.get(namespace, name));
         else if (info.verb === "patch") await this.options.patch(call, resource);

@@ -27,8 +27,19 @@ export function controllerAct(agent: string, verb: string): Pick<ActStart, "from
   return { from: "controller", verb, subresource: "", uri: "", agent, command: "", session: "" };
 }
 
+/** The controller behind a User-Agent, by the name that it has in events; undefined: it is no part of the cluster. */
+export function controllerBehind(agent: string): string | undefined {
+  const [, program] = /^(kube-controller-manager|kube-scheduler|kubelet)\//.exec(agent) ?? [];
+  return program === "kube-scheduler" ? "default-scheduler" : program && (/:kube-system:([\w-]+)$/.exec(agent)?.[1] ?? program);
+}
+
 export class Act {
   user = "";
+  /** how the server knows who asks, and which rule lets him */
+  knownBy = "";
+  allowedBy = "";
+  readonly admitted: string[] = [];
+  owners: readonly ObjectName[];
   private readonly at: number;
   private readonly began: number;
   private readonly operations: EtcdOperation[] = [];
@@ -50,6 +61,7 @@ export class Act {
   ) {
     this.at = clock.now();
     this.began = clock.monotonic();
+    this.owners = start.owners ?? [];
     this.name = start.name;
     this.namespace = start.namespace;
   }
@@ -85,7 +97,8 @@ export class Act {
     if (this.over) return;
     this.over = true;
     const { start, id, at, name, namespace, user, reason, message, resourceVersion, items, operations } = this;
-    const { from, verb, group, resource, subresource, uri, agent, command, session, owners = [] } = start;
+    const { from, verb, group, resource, subresource, uri, agent, command, session } = start;
+    const { owners, knownBy, allowedBy, admitted } = this;
     const cut = (text: string): string => text.slice(0, TEXT_MAX);
     this.tell({
       kind: "request",
@@ -101,6 +114,9 @@ export class Act {
       name,
       uri: cut(uri),
       user,
+      ...(knownBy !== "" && { knownBy }),
+      ...(allowedBy !== "" && { allowedBy }),
+      ...(admitted.length > 0 && { admitted }),
       agent: cut(agent),
       command: cut(command),
       session: cut(session),

@@ -12,6 +12,9 @@ import type { Modify, ResourceStore } from "./resource-store.ts";
 import { groupVersion, type ServedType, typeName } from "./served-type.ts";
 import { badOutcome, conflicts, otherType, otherTypeApplied, untyped } from "./refusals.ts";
 import { afterRead, beforeCreate, beforeUpdate, keepOtherParts, withoutStatus } from "./strategies.ts";
+import type { Write } from "./admission/write.ts";
+import type { User } from "./identity.ts";
+import { keepDecisions, SIGNING_REQUESTS } from "./signing-requests.ts";
 
 /** How one request wants its write. */
 export interface WriteContext {
@@ -23,13 +26,16 @@ export interface WriteContext {
   warn(text: string): void;
   /** what a server-side apply has worked out already; undefined: worked out here */
   readonly applied?: ObjectMeta["managedFields"];
+  /** absent: a controller of this process */
+  readonly user?: User;
 }
 
 /** What is asked of the rest of the server. */
 export interface Admission {
-  /** Fills in and refuses what depends on other objects. @throws ApiError */
-  create(type: ServedType, object: KubeObject): Promise<void>;
-  update(type: ServedType, object: KubeObject, old: KubeObject): Promise<void>;
+  /** Fills in what depends on other objects. @throws ApiError */
+  mutate(write: Write): Promise<void>;
+  /** Of an object that keeps the rules of its kind. @throws ApiError */
+  validate(write: Write): Promise<void>;
 }
 
 export interface Surroundings {
@@ -86,8 +92,10 @@ export class Writes {
     // who creates an object owns what he said and its defaults, not what the server adds
     this.track(undefined, object, context, "");
     beforeCreate(this.type, object);
-    await this.around.admission.create(this.type, object);
+    const write: Write = { operation: "CREATE", type: this.type, subresource: "", object, old: undefined, context };
+    await this.around.admission.mutate(write);
     this.judge(object, this.around.kinds.validate(object, this.type.schema));
+    await this.around.admission.validate(write);
     if (!context.dryRun) return this.store.create(object);
     if ((await this.store.get(metadata.namespace ?? "", metadata.name!)) !== undefined)
       throw new ApiError(409, "AlreadyExists", `${typeName(this.type)} "${metadata.name!}" already exists`, { name: metadata.name!, kind: this.type.plural });
@@ -134,11 +142,13 @@ export class Writes {
       const current = await this.store.get(namespace, name);
       if (current === undefined) throw notFound(this.type, name);
       const next = this.next(current, make, subresource, context);
-      await this.around.admission.update(this.type, next, current);
+      const write: Write = { operation: "UPDATE", type: this.type, subresource, object: next, old: current, context };
+      await this.around.admission.mutate(write);
       this.judge(next, [
         ...this.around.kinds.validate(next, this.type.schema),
         ...(subresource === "binding" ? [] : this.around.kinds.validateUpdate(next, current)),
       ]);
+      await this.around.admission.validate(write);
       if (this.isGone(next) && !context.dryRun) {
         const { resourceVersion } = (await this.store.delete(namespace, name, () => undefined, current)).metadata;
         return { ...next, metadata: { ...next.metadata, ...(resourceVersion === undefined ? {} : { resourceVersion }) } };
@@ -181,6 +191,7 @@ export class Writes {
     }
     keepSystemFields(metadata, current.metadata);
     if (object.apiVersion !== current.apiVersion && !this.type.custom) object.apiVersion = current.apiVersion;
+    if (typeName(this.type) === SIGNING_REQUESTS) keepDecisions(object, current, subresource, this.around.now());
     keepOtherParts(this.type, object, current, subresource);
     this.around.kinds.applyDefaults(object, this.type.schema);
     // who changes an object owns what he said, not what follows from it
@@ -232,12 +243,17 @@ export class Writes {
     return applied;
   }
 
-  /** @returns what DELETE answers: the object while it remains, otherwise a Status. @throws ApiError */
-  async delete(namespace: string, name: string, options: DeleteOptions): Promise<KubeObject | Status> {
+  /** @param context absent: admission is not asked @returns what DELETE answers: the object while it remains, otherwise a Status. @throws ApiError */
+  async delete(namespace: string, name: string, options: DeleteOptions, context?: WriteContext): Promise<KubeObject | Status> {
     for (;;) {
       const current = await this.store.get(namespace, name);
       if (current === undefined) throw notFound(this.type, name);
       this.checkPreconditions(current, options);
+      if (context !== undefined) {
+        const write: Write = { operation: "DELETE", type: this.type, subresource: "", object: current, old: current, context };
+        await this.around.admission.mutate(write);
+        await this.around.admission.validate(write);
+      }
       // a namespace that goes already is emptied first, whatever is asked meanwhile
       if (typeName(this.type) === "namespaces" && current.metadata.deletionTimestamp !== undefined && listAt(current, "spec.finalizers").length > 0)
         return current;

@@ -29,7 +29,7 @@ const fields = record<LabShape>({
   kubernetes: truth,
 });
 const shape: Check<LabShape> = (value, field) => {
-  const given = settledShape(fields(value));
+  const given = settledShape({ ...fields(value), ...((value as LabShape).empty === true && { empty: true }) });
   const problem = shapeProblem(given);
   return problem === "" ? given : bad(`${field}: ${problem}`);
 };

@@ -30,11 +30,15 @@ export interface LabShape {
   readonly flavour: Flavour;
   /** kube-apiserver runs on every host with a member. Otherwise it is installed there, and not enabled: three of them take 200 MB */
   readonly kubernetes: boolean;
+  /** of kubeadm's hosts, all of them spare: its packages are installed and nothing is set up, not a certificate */
+  readonly empty?: true;
 }
 
 /** A shape with what follows from its other parts: kubeadm's hosts have an API server, and etcd with kubeadm's certificates. */
 export function settledShape(shape: LabShape): LabShape {
-  return shape.flavour === "kubeadm" ? { ...shape, kubernetes: true, tls: true } : shape;
+  const { empty, ...rest } = shape;
+  if (shape.flavour !== "kubeadm") return rest;
+  return { ...rest, kubernetes: true, tls: true, ...(empty === true && shape.voters === 0 && { empty }) };
 }
 
 const HOSTS_MAX = 9;
@@ -57,7 +61,7 @@ export function shapeProblem(shape: LabShape): string {
 }
 
 export interface LabTemplate {
-  readonly id: "single" | "three" | "five" | "learner" | "tls" | "auth" | "flags-3.4" | "from-nothing" | "kubernetes" | "kubeadm";
+  readonly id: "single" | "three" | "five" | "learner" | "tls" | "auth" | "flags-3.4" | "from-nothing" | "kubernetes" | "kubeadm" | "empty-hosts";
   readonly shape: LabShape;
 }
 
@@ -89,6 +93,7 @@ export const LAB_TEMPLATES: readonly LabTemplate[] = [
   { id: "from-nothing", shape: { ...PLAIN_SHAPE, voters: 0, spare: 3 } },
   { id: "kubernetes", shape: { ...PLAIN_SHAPE, tls: true, kubernetes: true } },
   { id: "kubeadm", shape: settledShape({ ...PLAIN_SHAPE, flavour: "kubeadm", etcd: usualEtcd("kubeadm") }) },
+  { id: "empty-hosts", shape: settledShape({ ...PLAIN_SHAPE, voters: 0, spare: 5, flavour: "kubeadm", etcd: usualEtcd("kubeadm"), empty: true }) },
 ];
 
 /** Users of a lab with auth. Known to all: these are labs on loopback, and what is practised is the use of them. */

@@ -11,7 +11,12 @@ import { ADMIN_CONFIG, ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.
 
 /** Folders whose files name the addresses at which their host listens, and files that do. */
 const ADDRESSED_FOLDERS = ["/etc/systemd/system", "/etc/kubernetes/manifests"];
-const ADDRESSED_FILES = [CONFIG_FILE, ADMIN_CONFIG, ROOT_CONFIG, "/etc/kubernetes/kubelet.conf"];
+const ADDRESSED_FILES = [
+  CONFIG_FILE,
+  ADMIN_CONFIG,
+  ROOT_CONFIG,
+  ...["kubelet", "controller-manager", "scheduler", "super-admin"].map((name) => `/etc/kubernetes/${name}.conf`),
+];
 
 /** Lines with URLs of this host: flags and settings of etcd and kube-apiserver, annotations of kubeadm, a kubeconfig's server. */
 const URL_LINE =

@@ -1,6 +1,7 @@
 /**
  * The second part of a new lab's foundation, which needs a leader: learners are added and started, one after the other, and
- * auth is turned on, by the same requests that etcdctl would send. What was interrupted goes on at the next opening.
+ * auth is turned on, by the same requests that etcdctl would send; kubeadm writes what it would into the cluster.
+ * What was interrupted goes on at the next opening.
  */
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
@@ -10,11 +11,15 @@ import { AuthService, ClusterService } from "../../ground/proto/gen/etcdserverpb
 import { prefixEnd } from "../../ground/proto/prefix-end.ts";
 import { APP_PREFIX, LAB_USERS } from "../contract/labs.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import { runScript } from "../../hosts/shell/script-runner.ts";
+import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
+import type { ShellWorld } from "../../hosts/shell/world.ts";
 
 export interface FoundingOptions {
   readonly voters: readonly LabHostMachine[];
   readonly learners: readonly LabHostMachine[];
   readonly auth: boolean;
+  readonly world: () => ShellWorld;
   readonly client: () => Client;
   readonly clock: Clock;
   readonly note: (host: string, text: string, tone: "plain" | "good" | "warn") => void;
@@ -31,6 +36,7 @@ const DONE_BEFORE = texts("UserAlreadyExists", "RoleAlreadyExists", "PeerUrlExis
 
 export class Founding {
   private over = false;
+  private readonly abort = new AbortController();
   private done: Promise<boolean> | undefined;
   private readonly waits = new Set<{ readonly timer: Timer; readonly wake: () => void }>();
 
@@ -42,6 +48,7 @@ export class Founding {
 
   end(): void {
     this.over = true;
+    this.abort.abort("SIGTERM");
     for (const { timer, wake } of this.waits) {
       timer.cancel();
       wake();
@@ -62,6 +69,7 @@ export class Founding {
         if (await this.leaderIsThere()) {
           for (const host of this.options.learners) await this.join(host);
           if (this.options.auth) await this.turnAuthOn();
+          await this.finishKubeadm();
           if (this.over) return false;
           this.options.onFounded();
           return true;
@@ -92,6 +100,25 @@ export class Founding {
     }
     host.services.setEnabled(host.memberUnit, true);
     await host.services.start(host.memberUnit);
+  }
+
+  /** The last phases of `kubeadm init`, by the program itself. These control planes get no taint: there are no workers. */
+  private async finishKubeadm(): Promise<void> {
+    const { voters, learners, world } = this.options;
+    const hosts = [...voters, ...learners].filter((host) => host.kubeadm !== undefined && host.services.status("kubelet").enabled);
+    for (const host of hosts) {
+      while (!this.over && !(await host.isApiserverReady(1000))) await this.pause(POLL_MS);
+      const phases = host === hosts[0] ? ["upload-config all", "bootstrap-token", "addon all", "mark-control-plane"] : ["mark-control-plane"];
+      const config = [
+        "kind: InitConfiguration\nnodeRegistration:\n  taints: []",
+        `kind: ClusterConfiguration\ncontrolPlaneEndpoint: ${hosts[0]!.address}:6443`,
+      ].map((document) => `apiVersion: kubeadm.k8s.io/v1beta4\n${document}\n`);
+      const steps = phases.map((phase) => `kubeadm init phase ${phase} --config $C --kubeconfig /etc/kubernetes/admin.conf`);
+      const terminal = new CapturingTerminal();
+      const script = `C=/etc/kubernetes/kubeadm-config.yaml; printf %s '${config.join("---\n")}' > $C && ${steps.join(" && ")}`;
+      if (!this.over && (await runScript(script, { world: world(), host, terminal, inner: true }, this.abort.signal)) !== 0)
+        throw new Error(terminal.stderr.toString().split("\n")[0]);
+    }
   }
 
   private async turnAuthOn(): Promise<void> {

@@ -24,6 +24,8 @@ export interface LabFile {
   readonly copied?: boolean;
   /** its learners have joined and auth is on, where the shape says so */
   readonly founded?: boolean;
+  /** its kubeadm hosts have been given scheduler and controller manager as pods, which earlier releases ran inside the API server */
+  readonly parts?: true;
   /** its first opening has begun and has not come to its end: all that this has made is to be made anew */
   readonly begun?: boolean;
   /** addresses to which it was to go over when that was cut off: some files may name them already */
@@ -43,9 +45,10 @@ export class LabFolderError extends Error {
 const FILE = "lab.json";
 /**
  * Of all that lies in a lab's folder: whoever changes the form of any of it gives it the next number. 2 is a lab of etcd 3.7, whose
- * data the programs of earlier releases cannot run; one of 3.6 stays 1, and stays theirs to open.
+ * data the programs of earlier releases cannot run; one of 3.6 stays 1, and stays theirs to open. 3 is a lab of empty hosts, on which
+ * they would write a kubelet's configuration.
  */
-const VERSION = 2;
+const VERSION = 3;
 const LOCK = "lab.lock";
 /** At the lock of a holder who cannot be seen from here. */
 const LOOKS = 3;
@@ -89,7 +92,7 @@ function fileProblem(value: unknown): string {
   const file = value as (Partial<LabFile> & { readonly version?: unknown }) | null;
   const later = laterFormat(file?.version, VERSION);
   if (later !== "") return later;
-  if ((file?.version !== 1 && file?.version !== VERSION) || !Array.isArray(file.addresses) || !Array.isArray(file.original))
+  if ((file?.version !== 1 && file?.version !== 2 && file?.version !== VERSION) || !Array.isArray(file.addresses) || !Array.isArray(file.original))
     return "is of no version that this program knows";
   if (typeof file.name !== "string" || typeof file.createdAt !== "number" || nameProblem(file.name) !== "") return "has no name that a lab can have";
   if (file.moving !== undefined && !Array.isArray(file.moving)) return "moves to addresses that are none";
@@ -139,7 +142,8 @@ export function shapeOf(file: LabFile): LabShape {
 }
 
 export function writeLabFile(folder: string, file: LabFile): void {
-  const version = shapeOf(file).etcd === "3.6" ? 1 : VERSION;
+  const { empty, etcd } = shapeOf(file);
+  const version = empty === true ? VERSION : etcd === "3.6" ? 1 : 2;
   replaceFile(join(folder, FILE), `${JSON.stringify({ version, ...file }, null, 2)}\n`);
 }
 

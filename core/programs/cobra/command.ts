@@ -75,7 +75,7 @@ function findChild(command: Command, word: string): Command | undefined {
 }
 
 /** Splits argv into the way to a command and the arguments left for it, as cobra's Find: flags may stand in between. */
-function findCommand(root: Command, argv: readonly string[]): { path: Command[]; rest: string[] } {
+export function findCommand(root: Command, argv: readonly string[]): { path: Command[]; rest: string[] } {
   const path = [root];
   let rest = [...argv];
   for (;;) {

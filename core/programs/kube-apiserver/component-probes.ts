@@ -5,15 +5,16 @@ import { EtcdHealth } from "../../kubernetes/server/health.ts";
 import type { KeyValueStore } from "../../kubernetes/server/key-value-store.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import type { Settings } from "./settings.ts";
+import type { AddressBook } from "../../ground/platform/address-book.ts";
 
 const TIMEOUT_MS = 20_000;
 const FINE: ComponentHealth = { status: "True", message: "ok" };
 
 /** Its certificate is its own and not looked at, as Kubernetes does not. */
-function page(port: number): Promise<ComponentHealth> {
+function page(port: number, book: AddressBook): Promise<ComponentHealth> {
   const url = `https://127.0.0.1:${port}/healthz`;
   return new Promise((resolve) => {
-    const request = get(url, { rejectUnauthorized: false, timeout: TIMEOUT_MS }, (response) => {
+    const request = get({ ...book.resolve({ host: "127.0.0.1", port }), path: "/healthz", rejectUnauthorized: false, timeout: TIMEOUT_MS }, (response) => {
       let message = "";
       response.setEncoding("utf8").on("data", (text: string) => (message += text));
       response.on("end", () => resolve({ status: response.statusCode === 200 ? "True" : "False", message }));
@@ -28,9 +29,9 @@ function page(port: number): Promise<ComponentHealth> {
   });
 }
 
-export function components({ controllers, etcd }: Pick<Settings, "controllers" | "etcd">, store: Pick<KeyValueStore, "get">): Components {
+export function components({ controllers, etcd }: Pick<Settings, "controllers" | "etcd">, store: Pick<KeyValueStore, "get">, book: AddressBook): Components {
   // the lab's own live in this process, and answer as long as it does
-  const own = (port: number) => (): Promise<ComponentHealth> => (controllers ? Promise.resolve(FINE) : page(port));
+  const own = (port: number) => (): Promise<ComponentHealth> => (controllers ? Promise.resolve(FINE) : page(port, book));
   return {
     "controller-manager": own(10257),
     scheduler: own(10259),

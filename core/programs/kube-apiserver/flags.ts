@@ -33,9 +33,6 @@ function idle(kind: Kind, names: string): Readonly<Record<string, Flag>> {
   );
 }
 
-/** What enabled plug-ins there are that this server does the work of. */
-const PLUGINS = ["NodeRestriction", "NamespaceLifecycle", "ServiceAccount", "DefaultTolerationSeconds"];
-
 const FLAGS = {
   "etcd-servers": flag("text", "", "List of etcd servers to connect with (scheme://ip:port), comma separated."),
   "etcd-cafile": flag("text", "", "SSL Certificate Authority file used to secure etcd communication."),
@@ -73,6 +70,8 @@ const FLAGS = {
     "Run the lab's small controllers, scheduler and pretended kubelet in this process, leader-elected by Lease objects.",
   ),
   "quorum-lab-node": flag("text", "", "Name of the node that is pretended on this host; the host's own name where it is empty."),
+  "enable-admission-plugins": list("", "admission plugins that should be enabled in addition to default enabled ones."),
+  "disable-admission-plugins": list("", "admission plugins that should be disabled although they are in the default enabled plugins list."),
   "api-audiences": list(
     "",
     "Identifiers of the API. The service account token authenticator will validate that tokens used against the API are bound to at least one of these audiences.",
@@ -143,8 +142,8 @@ const IDLE: Readonly<Record<string, Flag>> = {
     "admission-control-config-file authentication-config authentication-token-webhook-config-file " +
       "authentication-token-webhook-version authorization-config authorization-policy-file authorization-webhook-config-file " +
       "authorization-webhook-version audit-log-batch-max-size audit-log-format audit-log-mode audit-log-version " +
-      "audit-webhook-config-file audit-webhook-mode cors-allowed-origins debug-socket-path disable-admission-plugins " +
-      "egress-selector-config-file emulated-version enable-admission-plugins endpoint-reconciler-type external-hostname " +
+      "audit-webhook-config-file audit-webhook-mode cors-allowed-origins debug-socket-path " +
+      "egress-selector-config-file emulated-version endpoint-reconciler-type external-hostname " +
       "feature-gates goaway-chance kubernetes-service-node-port logging-format oidc-ca-file oidc-client-id oidc-groups-claim " +
       "oidc-groups-prefix oidc-issuer-url oidc-required-claim oidc-signing-algs oidc-username-claim oidc-username-prefix " +
       "peer-advertise-ip peer-advertise-port peer-ca-file proxy-client-cert-file proxy-client-key-file " +
@@ -208,7 +207,7 @@ export function parseFlags(argv: readonly string[]): FlagValues {
 function unheeded(given: ReadonlyMap<string, string>): string[] {
   const lines: string[] = [];
   for (const [name, text] of given) {
-    if (text === IDLE[name]?.value || (name === "enable-admission-plugins" && text.split(",").every((plugin) => PLUGINS.includes(plugin)))) continue;
+    if (text === IDLE[name]?.value) continue;
     lines.push(`--${name}=${text} is accepted and does nothing here`);
   }
   return lines;

@@ -1,7 +1,7 @@
 /** The log in klog's form: `I1124 16:03:03.123456       1 apiserver] text`. */
 import type { Clock } from "../../ground/platform/clock.ts";
 
-export type Log = (text: string, severity?: "I" | "W" | "E") => void;
+export type Log = (text: string, severity?: "I" | "W" | "E" | "F") => void;
 
 export function logTo(write: (line: string) => void, clock: Clock, pid: number): Log {
   return (text, severity = "I") => {

@@ -8,6 +8,7 @@ import { FlagError, parseFlags, usage } from "./flags.ts";
 import { logTo } from "./log.ts";
 import { serve } from "./serve.ts";
 import { type Settings, settingsOf } from "./settings.ts";
+import { PARTS_APART } from "../../ground/probe/apiserver-channel.ts";
 
 export const kubeApiserver: Program = async (io) => {
   if (io.argv.includes("--help") || io.argv.includes("-h")) {
@@ -20,7 +21,9 @@ export const kubeApiserver: Program = async (io) => {
   }
   let settings: Settings;
   try {
-    settings = await settingsOf(parseFlags(io.argv), (name) => io.path(name));
+    settings = await settingsOf(parseFlags(io.env[PARTS_APART] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv]), (name) =>
+      io.path(name),
+    );
   } catch (error) {
     if (!(error instanceof FlagError || error instanceof TlsError || error instanceof EncryptionConfigError)) throw error;
     io.stderr.write(`Error: ${error.message}\n`);

@@ -34,6 +34,8 @@ import { kinds } from "./kinds.ts";
 import type { Log } from "./log.ts";
 import { followServingFiles } from "./serving-files.ts";
 import { fingerprints, type Settings } from "./settings.ts";
+import { webhookCaller } from "./admission.ts";
+import { reachEtcd } from "./reach-etcd.ts";
 
 /** A client certificate is asked for by TLS's second handshake message: who has none comes in as anonymous or by token. */
 const KEEP_ALIVE_MS = 30_000;
@@ -80,6 +82,8 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     newUid: randomUUID,
     log: (text) => log(text, "W"),
     trace,
+    plugins: settings.plugins,
+    post: webhookCaller(io.addressBook),
   });
   const compactor = new Compactor(client, clock, settings.etcd.compactionMs, log);
   const find = finder(api);
@@ -113,7 +117,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     metrics: () =>
       meters.text(new Map(trace.caches().map(({ group, resource, objects }) => [group === "" ? resource : `${resource}.${group}`, objects])), startedAt),
     health: healthChecks(settings, store, state, (text) => log(text, "W")),
-    components: components(settings, store),
+    components: components(settings, store, io.addressBook),
     address: () => `${settings.advertise}:${state.port}`,
     clock,
     draw,
@@ -188,6 +192,13 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     log,
   });
   controllers.start();
+  let code = 0;
+  void reachEtcd(client, settings.etcd.servers, log, gone.signal).then((reached) => {
+    if (reached || state.ending) return;
+    log("Error creating leases: error creating storage factory: context deadline exceeded", "F");
+    code = 255;
+    gone.abort();
+  });
   await new Promise<void>((resolve) => {
     for (const signal of [io.signal, gone.signal]) {
       if (signal.aborted) resolve();
@@ -195,6 +206,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     }
   });
   state.ending = true;
+  gone.abort();
   log("[graceful-termination] shutdown event name=ShutdownInitiated");
   const pause = (ms: number): Promise<void> => new Promise((resolve) => void clock.after(ms, resolve));
   if (settings.shutdownDelayMs > 0) await pause(settings.shutdownDelayMs);
@@ -208,7 +220,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   channel.close();
   audit.close();
   log("[graceful-termination] apiserver is exiting");
-  return 0;
+  return code;
 }
 
 /** Nobody comes in any more, watches end, and what is being answered is answered. */
@@ -243,8 +255,8 @@ function authorizer(modes: readonly string[], api: Api, roles: RoleSource): Auth
   const all = modes.map((mode) =>
     mode === "AlwaysAllow" ? alwaysAllow : mode === "Node" ? nodeAuthorizer(pods, NODE_RULES) : mode === "RBAC" ? rbac(roles) : deny,
   );
-  return async (user, attributes) => {
-    for (const one of all) if (await one(user, attributes)) return true;
+  return async (user, attributes, by) => {
+    for (const one of all) if (await one(user, attributes, by)) return true;
     return false;
   };
 }

@@ -14,6 +14,7 @@ import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.t
 import { noTls, readPair, readTlsFile, type TlsInfo } from "../../ground/tls/tls-info.ts";
 import { parseDuration } from "../go/duration.ts";
 import { FlagError, type FlagName, type FlagValues, isTrue } from "./flags.ts";
+import { pluginsOf } from "./admission.ts";
 
 export interface Settings {
   readonly etcd: {
@@ -44,6 +45,8 @@ export interface Settings {
   readonly shutdownDelayMs: number;
   /** lines for the log: flags that do nothing here */
   readonly unheeded: readonly string[];
+  /** of admission */
+  readonly plugins: ReadonlySet<string>;
   readonly tokens: ReadonlyMap<string, User>;
   readonly anonymous: boolean;
   /** --authorization-mode, in order */
@@ -79,6 +82,7 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
   } catch (error) {
     throw new FlagError(`--service-cluster-ip-range: ${(error as Error).message}`, { cause: error });
   }
+  const plugins = pluginsOf(flags);
   const clientCa = read(real("client-ca-file"));
   const frontProxyCa = read(real("requestheader-client-ca-file"));
   const servingFiles: [string, string] =
@@ -127,7 +131,8 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
           }),
     },
     shutdownDelayMs: duration(flags, "shutdown-delay-duration"),
-    unheeded: flags.unheeded,
+    unheeded: [...flags.unheeded, ...plugins.unheeded],
+    plugins: plugins.on,
     tokens: tokens === "" ? new Map() : parseTokens(readTlsFile(tokens).toString("utf8")),
     anonymous: isTrue(flags["anonymous-auth"]),
     modes,

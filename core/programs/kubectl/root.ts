@@ -12,6 +12,7 @@ import { metadataCommands } from "./verbs/metadata.ts";
 import { podCommands } from "./verbs/pods.ts";
 import { rollout, wait } from "./verbs/rollout.ts";
 import { containerCommands } from "./verbs/containers.ts";
+import { certificate } from "./verbs/certificate.ts";
 
 export const root: KubectlCommand = {
   name: "kubectl",
@@ -27,6 +28,7 @@ export const root: KubectlCommand = {
     rollout,
     apply,
     wait,
+    certificate,
     ...metadataCommands,
     ...aboutCommands,
     ...containerCommands,

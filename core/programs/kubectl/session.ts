@@ -22,8 +22,9 @@ export class Session {
     return this.flags.args;
   }
 
-  readConfig(): Kubeconfig {
-    return readKubeconfig(this.io, this.flags.string("kubeconfig"));
+  /** @param toWrite a file that --kubeconfig names need not be there yet */
+  readConfig(toWrite = false): Kubeconfig {
+    return readKubeconfig(this.io, this.flags.string("kubeconfig"), toWrite);
   }
 
   private connect(): NonNullable<typeof this.made> {

@@ -103,6 +103,7 @@ function shapeOf(values: Values, { fail, count }: Checks): LabShape {
   const etcd = values["compatible-with"] ?? usualEtcd(flavour);
   if (etcd !== "3.7" && etcd !== "3.6") return fail("--compatible-with is 3.7 or 3.6");
   const made = settledShape({
+    ...shape,
     voters: count("members", values.members, shape.voters, 0, 9),
     learners: count("learners", values.learners, shape.learners, 0, 2),
     spare: count("spare", values.spare, shape.spare, 0, 9),

@@ -1,5 +1,8 @@
-/** apt-get, apt, yum and dnf: hosts have no packages to fetch, and say of what is asked for whether it is here. */
-import type { Commands, ShellCommand } from "./command.ts";
+/** apt-get, apt, apt-cache, apt-mark, yum and dnf. Kubernetes' packages and haproxy are installed; of all others a host says whether it has them. */
+import { compareReleases, kubernetesMinor } from "../../../ground/platform/kubernetes-versions.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { archiveOf, KUBERNETES_PACKAGES, Packages, packageVersion } from "../packages.ts";
+import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 
 /** Where a package's program has another name. */
 const PROGRAMS: Readonly<Record<string, string>> = {
@@ -18,21 +21,133 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   "iputils-ping": "ping",
   coreutils: "ls",
   tar: "tar",
+  "apt-transport-https": "apt",
+  "ca-certificates": "update-ca-certificates",
+  containerd: "ctr",
+  "containerd.io": "ctr",
 };
 
-const packages: ShellCommand = (io, shell) => {
-  const [verb, ...names] = io.argv.filter((word) => !word.startsWith("-"));
-  if (verb !== "install") {
-    shell.remark("hosts of a lab have no package archive: what they have is installed, and etcd's releases come by curl or wget from GitHub's addresses");
-    return Promise.resolve(verb === "update" || verb === "upgrade" ? 0 : 100);
-  }
+const HAPROXY_UNIT = "/usr/lib/systemd/system/haproxy.service";
+const HAPROXY: Readonly<Record<string, string>> = {
+  [HAPROXY_UNIT]: `[Unit]
+Description=HAProxy Load Balancer
+
+[Service]
+Type=notify
+ExecStart=/usr/sbin/haproxy -Ws -f /etc/haproxy/haproxy.cfg
+Restart=always
+
+[Install]
+WantedBy=multi-user.target
+`,
+  "/etc/haproxy/haproxy.cfg": `global
+\tlog /dev/log\tlocal0
+\tuser haproxy
+\tgroup haproxy
+\tdaemon
+
+defaults
+\tlog\tglobal
+\tmode\thttp
+\toption\thttplog
+\ttimeout connect 5000
+\ttimeout client  50000
+\ttimeout server  50000
+`,
+};
+
+const wordsOf = ({ argv }: ProgramIo): string[] => argv.filter((word) => !word.startsWith("-"));
+
+async function installHaproxy(io: ProgramIo, { host }: ShellControl, packages: Packages): Promise<void> {
+  for (const [path, text] of Object.entries(HAPROXY)) if (!packages.has(path)) packages.write(path, text);
+  io.stdout.write("Setting up haproxy ...\n");
+  host.services.reload();
+  host.services.setEnabled("haproxy", true);
+  // one that does not start says so in its journal
+  await host.services.start("haproxy").catch(() => undefined);
+}
+
+async function install(io: ProgramIo, shell: ShellControl, asked: readonly string[]): Promise<number> {
+  const packages = new Packages(shell.host.files);
   const here = new Set(shell.commandNames());
-  const missing = names.filter((name) => !here.has(PROGRAMS[name.split("=")[0]!] ?? name.split("=")[0]!));
-  for (const name of names) {
-    if (missing.includes(name)) io.stderr.write(`E: Unable to locate package ${name}\n`);
-    else io.stdout.write(`${name.split("=")[0]!} is already the newest version.\n`);
+  const errors: string[] = [];
+  const wanted = asked.map((word) => {
+    const [name = "", version] = word.split("=");
+    if (!here.has(PROGRAMS[name] ?? name)) errors.push(`Unable to locate package ${word}`);
+    if (!KUBERNETES_PACKAGES.includes(name)) return { name, release: undefined };
+    const now = packages.installed(name);
+    const fits = (one: string): boolean =>
+      version === undefined || (version.endsWith("*") ? packageVersion(one).startsWith(version.slice(0, -1)) : packageVersion(one) === version);
+    const release = version === undefined && now.held ? now.release : [...packages.available(), now.release].find(fits);
+    if (release === undefined) errors.push(`Version '${version!}' for '${name}' was not found`);
+    else if (release === now.release) return { name, release: undefined };
+    else if (now.held && !io.argv.includes("--allow-change-held-packages"))
+      errors.push("Held packages were changed and -y was used without --allow-change-held-packages.");
+    else if (compareReleases(release, now.release) < 0 && !io.argv.includes("--allow-downgrades"))
+      errors.push("Packages were downgraded and -y was used without --allow-downgrades.");
+    return { name, release };
+  });
+  for (const { name, release } of wanted) {
+    if (release === undefined && name === "haproxy" && !packages.has(HAPROXY_UNIT)) await (errors.length === 0 && installHaproxy(io, shell, packages));
+    else if (release === undefined && here.has(PROGRAMS[name] ?? name) && !errors.some((one) => one.includes(`'${name}'`)))
+      io.stdout.write(`${name} is already the newest version.\n`);
+    else if (release !== undefined && errors.length === 0) {
+      packages.change(name, { release });
+      io.stdout.write(`Setting up ${name} (${packageVersion(release)}) ...\n`);
+    }
   }
-  return Promise.resolve(missing.length > 0 ? 100 : 0);
+  for (const error of new Set(errors)) io.stderr.write(`E: ${error}\n`);
+  return errors.length > 0 ? 100 : 0;
+}
+
+const apt: ShellCommand = async (io, shell) => {
+  const [verb, ...names] = wordsOf(io);
+  if (verb === "install") return install(io, shell, names);
+  if (verb === "update" && shell.host.containers !== undefined) {
+    io.stdout.write(
+      `${new Packages(shell.host.files)
+        .update()
+        .map((archive, at) => `Get:${at + 1} ${archive}  InRelease\n`)
+        .join("")}Reading package lists... Done\n`,
+    );
+    return 0;
+  }
+  shell.remark(
+    "hosts of a lab have no package archive but for Kubernetes and haproxy: what they have is installed, and etcd's releases come by curl or wget from GitHub's addresses",
+  );
+  return verb === "update" || verb === "upgrade" ? 0 : 100;
 };
 
-export const commands: Commands = { "apt-get": packages, apt: packages, yum: packages, dnf: packages };
+const aptCache: ShellCommand = async (io, { host }) => {
+  const [verb = "", ...names] = wordsOf(io);
+  const packages = new Packages(host.files);
+  for (const name of names.filter((one) => KUBERNETES_PACKAGES.includes(one))) {
+    const available = packages.available();
+    const { release } = packages.installed(name);
+    if (verb === "madison")
+      for (const one of available)
+        io.stdout.write(`${name.padStart(10)} | ${packageVersion(one)} | ${archiveOf(kubernetesMinor(one)).slice(0, -1)}  Packages\n`);
+    if (verb === "policy") io.stdout.write(`${name}:\n  Installed: ${packageVersion(release)}\n  Candidate: ${packageVersion(available[0] ?? release)}\n`);
+  }
+  if (verb === "madison" || verb === "policy") return 0;
+  io.stderr.write(`E: Invalid operation ${verb}\n`);
+  return 100;
+};
+
+const aptMark: ShellCommand = async (io, { host }) => {
+  const [verb = "", ...names] = wordsOf(io);
+  const packages = new Packages(host.files);
+  const unknown = names.find((name) => !KUBERNETES_PACKAGES.includes(name));
+  if (!/^(show|un)?hold$/.test(verb) || unknown !== undefined) {
+    io.stderr.write(unknown === undefined ? `E: Invalid operation ${verb}\n` : `E: Unable to locate package ${unknown}\n`);
+    return 100;
+  }
+  if (verb === "showhold") io.stdout.write(KUBERNETES_PACKAGES.map((name) => (packages.installed(name).held ? `${name}\n` : "")).join(""));
+  for (const name of verb === "showhold" ? [] : names) {
+    packages.change(name, { held: verb === "hold" });
+    io.stdout.write(verb === "hold" ? `${name} set on hold.\n` : `Canceled hold on ${name}.\n`);
+  }
+  return 0;
+};
+
+export const commands: Commands = { "apt-get": apt, apt, yum: apt, dnf: apt, "apt-cache": aptCache, "apt-mark": aptMark };

@@ -75,6 +75,8 @@ const systemctl: ShellCommand = async (io, shell) => {
     case "reload":
       return eachUnit(io, verb, names, (name) => {
         const unit = host.services.status(name);
+        // haproxy does the same by itself: a new process reads the file
+        if (unit.name === "haproxy.service" && unit.activity === "active") return act(host, "restart", name, io);
         throw new UnitError(3, `Job type reload is not applicable for unit ${unit.name}.`);
       });
     case "enable":

@@ -6,6 +6,7 @@ import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { writeTar } from "../tar-archive.ts";
 import { isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../../ground/platform/etcd-versions.ts";
+import { podNetworkAt } from "./pod-networks.ts";
 
 const PLACE =
   /^https:\/\/(?:github\.com\/etcd-io\/etcd\/releases\/download|github\.com\/coreos\/etcd\/releases\/download|storage\.googleapis\.com\/etcd)\/v(\d+\.\d+\.\d+)\/(etcd-v[\d.]+-[a-z]+-[a-z0-9]+)\.tar\.gz$/;
@@ -20,6 +21,8 @@ const CFSSL = /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\
 
 /** The archive or the program behind an address; undefined where it is no release that the lab has. */
 export async function releaseAt(url: string): Promise<Buffer | undefined> {
+  const network = podNetworkAt(url);
+  if (network !== undefined) return Buffer.from(network);
   const alone = (KUBERNETES.exec(url) ?? CFSSL.exec(url))?.[1];
   if (alone !== undefined) return Buffer.from(programFile(alone));
   const [, version = "", folder] = PLACE.exec(url) ?? [];

@@ -16,6 +16,7 @@ import { ingress, networkPolicy, service } from "./network.ts";
 import { validatePodSpec } from "./pod.ts";
 import { Printed } from "./printed.ts";
 import { autoscaler, cronJob, job, replicationController, workload } from "./workloads.ts";
+import { apiService, signingRequest, webhooks } from "./extensions.ts";
 
 export { validateUpdate } from "./update.ts";
 
@@ -60,6 +61,11 @@ const RULES: Readonly<Record<string, (findings: Findings, object: KubeObject) =>
   PersistentVolume: volume,
   PersistentVolumeClaim: volumeClaim,
   CustomResourceDefinition: definition,
+  MutatingWebhookConfiguration: webhooks,
+  ValidatingWebhookConfiguration: webhooks,
+  RuntimeClass: (findings, object) => findings.label("handler", object["handler"]),
+  APIService: apiService,
+  CertificateSigningRequest: signingRequest,
   Lease: (findings, object) => {
     const duration = part(object, "spec")["leaseDurationSeconds"];
     if (typeof duration === "number" && duration <= 0) findings.invalid("spec.leaseDurationSeconds", duration, "must be greater than 0");

@@ -17,8 +17,8 @@ function nameIs(findings: Findings, object: KubeObject, name: string): void {
     if (name.length > 63) findings.invalid(field, name, "must be no more than 63 characters");
     if (!rule.test(name)) findings.invalid(field, name, text);
   };
-  // RBAC's names are path segments, and whoever writes an event names it after what it is about
-  if (groupOf(object.apiVersion).group === "rbac.authorization.k8s.io") {
+  // the names of these groups are path segments, and whoever writes an event names it after what it is about
+  if (["rbac.authorization.k8s.io", "certificates.k8s.io", "apiregistration.k8s.io"].includes(groupOf(object.apiVersion).group)) {
     if (name === "." || name === "..") findings.invalid(field, name, `may not be '${name}'`);
     else if (/[/%]/.test(name)) findings.invalid(field, name, `may not contain '${name.includes("/") ? "/" : "%"}'`);
   } else if (object.kind === "Namespace" || object.kind === "StatefulSet") label(LABEL, LABEL_TEXT);

@@ -54,5 +54,6 @@ export function definitionName(name: string): string {
   const short = name.slice(dot + 1);
   if (pkg === "meta") return `io.k8s.apimachinery.pkg.apis.meta.v1.${short}`;
   if (pkg === "apiextensions") return `io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.${short}`;
+  if (pkg === "apiregistration") return `io.k8s.kube-aggregator.pkg.apis.apiregistration.v1.${short}`;
   return pkg === "autoscaling2" ? `io.k8s.api.autoscaling.v2.${short}` : `io.k8s.api.${pkg}.v1.${short}`;
 }

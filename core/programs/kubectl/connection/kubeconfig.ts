@@ -138,7 +138,7 @@ export class Kubeconfig {
 }
 
 /** @param explicit `--kubeconfig`. @throws KubectlError when it names no file */
-export function readKubeconfig(io: ProgramIo, explicit: string): Kubeconfig {
+export function readKubeconfig(io: ProgramIo, explicit: string, toWrite = false): Kubeconfig {
   const listed = io.env["KUBECONFIG"];
   const typed =
     explicit !== ""
@@ -147,6 +147,6 @@ export function readKubeconfig(io: ProgramIo, explicit: string): Kubeconfig {
         ? listed.split(":").filter((one) => one !== "")
         : [posix.join(io.env["HOME"] ?? "/root", ".kube/config")];
   const shown = new Map(typed.map((name) => [io.path(name), name]));
-  if (explicit !== "" && !existsSync(io.path(explicit))) throw new KubectlError(`stat ${explicit}: no such file or directory`);
+  if (explicit !== "" && !toWrite && !existsSync(io.path(explicit))) throw new KubectlError(`stat ${explicit}: no such file or directory`);
   return new Kubeconfig([...shown.keys()], shown);
 }

@@ -5,6 +5,7 @@ import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";
 import { isObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
 import { readdirSync, readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";
+import type { ProgramOutput } from "../../program.ts";
 
 export interface Manifest {
   /** as kubectl names it: the path as typed, "STDIN" */
@@ -31,6 +32,14 @@ function filesOf(session: Session, name: string, recursive: boolean): string[] {
     if (entry.isDirectory() ? recursive : ENDINGS.test(entry.name)) found.push(...(entry.isDirectory() ? filesOf(session, inner, true) : [inner]));
   }
   return found;
+}
+
+/** By the host's curl, which knows what a lab has at addresses of the web. */
+async function fetched({ io }: Session, url: string): Promise<string> {
+  const said = { out: "", err: "" };
+  const into = (stream: "out" | "err"): ProgramOutput => ({ isTerminal: false, write: (data) => void (said[stream] += data.toString()) });
+  if ((await io.spawn?.(["curl", "-fsSL", url], {}, { stdout: into("out"), stderr: into("err") })) === 0) return said.out;
+  throw new KubectlError(`unable to read URL ${JSON.stringify(url)}: ${said.err.trim()}`);
 }
 
 function documentsOf(text: string, source: string): Json[] {
@@ -60,10 +69,11 @@ function documentsOf(text: string, source: string): Json[] {
 export async function readManifests(session: Session, names: readonly string[], recursive: boolean, check: boolean): Promise<Manifest[]> {
   const found: Manifest[] = [];
   for (const name of names) {
-    const sources = name === "-" ? ["STDIN"] : filesOf(session, name, recursive);
+    const isUrl = /^https?:\/\//.test(name);
+    const sources = name === "-" ? ["STDIN"] : isUrl ? [name] : filesOf(session, name, recursive);
     if (sources.length === 0) throw new KubectlError(`error reading [${name}]: recognized file extensions are [.json .yaml .yml]`);
     for (const source of sources) {
-      const text = name === "-" ? await session.readStdin() : readFileSync(session.io.path(source), "utf8");
+      const text = name === "-" ? await session.readStdin() : isUrl ? await fetched(session, name) : readFileSync(session.io.path(source), "utf8");
       for (const document of documentsOf(text, source)) found.push(...objectsOf(document, source, check));
     }
   }

@@ -1,4 +1,6 @@
 /** Verbs about the server and the configuration: api-resources, api-versions, version, cluster-info, config, auth. */
+import { posix } from "node:path";
+import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { apiVersionOf, type Mapping, qualified } from "../connection/discovery.ts";
 import type { Section } from "../connection/kubeconfig.ts";
@@ -135,6 +137,35 @@ function list(section: Section, name: string): KubectlCommand {
   };
 }
 
+/** @param files flags that name one, whose content --embed-certs puts into the kubeconfig */
+function setter(section: Section, name: string, title: string, files: readonly string[], others: readonly string[]): KubectlCommand {
+  return {
+    name,
+    use: "NAME",
+    short: `Change or make an entry among the ${section}`,
+    flags: [flag.bool("embed-certs", "the files' content stands in the kubeconfig")],
+    run: async (session) => {
+      const { flags, io } = session;
+      const [entry] = session.args;
+      if (entry === undefined || session.args.length > 1) throw session.usage(`Unexpected args: [${session.args.join(" ")}]`);
+      const all = session.readConfig(true);
+      const value: Json = { ...all.find(section, entry)?.value };
+      for (const one of others.filter((other) => flags.changed(other))) value[one] = flags.string(one);
+      for (const one of files.filter((other) => flags.changed(other))) {
+        const path = posix.resolve(io.cwd, flags.string(one));
+        const embeds = flags.bool("embed-certs");
+        if (embeds && !existsSync(io.path(path)))
+          throw new KubectlError(`could not stat ${one} file ${flags.string(one)}: stat ${flags.string(one)}: no such file or directory`);
+        delete value[embeds ? one : `${one}-data`];
+        value[embeds ? `${one}-data` : one] = embeds ? readFileSync(io.path(path)).toString("base64") : path;
+      }
+      all.put(section, entry, value);
+      session.print(`${title} "${entry}" set.\n`);
+      return undefined;
+    },
+  };
+}
+
 const config: KubectlCommand = {
   name: "config",
   use: "SUBCOMMAND",
@@ -217,6 +248,8 @@ const config: KubectlCommand = {
         return Promise.resolve(undefined);
       },
     },
+    setter("clusters", "set-cluster", "Cluster", ["certificate-authority"], ["server", "tls-server-name", "insecure-skip-tls-verify"]),
+    setter("users", "set-credentials", "User", ["client-certificate", "client-key"], ["token", "username", "password"]),
     {
       name: "set-context",
       use: "[NAME | --current] [--namespace=namespace]",
@@ -224,7 +257,7 @@ const config: KubectlCommand = {
       flags: [flag.bool("current", "the current one")],
       run: (session) => {
         const { flags } = session;
-        const all = session.readConfig();
+        const all = session.readConfig(true);
         const name = flags.bool("current") ? all.currentContext : (session.args[0] ?? "");
         if (name === "") throw new KubectlError(flags.bool("current") ? "no current context is set" : "you must specify a non-empty context name or --current");
         const there = all.find("contexts", name);

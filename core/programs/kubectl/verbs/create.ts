@@ -245,6 +245,44 @@ const budgetOf: Make = ({ flags }, name) => {
   return { ...meta(name), spec, status: { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 } };
 };
 
+const quotaOf: Make = ({ flags }, name) => {
+  const pairs = flags.strings("hard").map((pair) => pair.split("="));
+  const odd = pairs.find((pair) => pair.length !== 2);
+  if (odd !== undefined) throw new KubectlError(`Invalid argument syntax ${odd.join("=")}, expected <resource>=<value>`);
+  const scopes = flags.strings("scopes");
+  return { ...meta(name), spec: { ...(pairs.length > 0 && { hard: Object.fromEntries(pairs) as Json }), ...(scopes.length > 0 && { scopes }) }, status: {} };
+};
+
+const priorityOf: Make = ({ flags }, name) => ({
+  ...meta(name),
+  ...(flags.changed("description") && { description: flags.string("description") }),
+  ...(flags.bool("global-default") && { globalDefault: true }),
+  preemptionPolicy: flags.string("preemption-policy"),
+  value: flags.int("value"),
+});
+
+const token: KubectlCommand = {
+  name: "token",
+  use: "SERVICE_ACCOUNT_NAME",
+  short: "Ask for a token of a service account",
+  flags: [flag.strings("audience", "whom it is for", { whole: true }), flag.duration("duration", "0s", "how long it is valid")],
+  run: async (session) => {
+    const { flags } = session;
+    const spec = {
+      audiences: flags.strings("audience"),
+      ...(flags.changed("duration") && { expirationSeconds: Math.round(flags.durationMs("duration") / 1000) }),
+    };
+    const path = `/api/v1/namespaces/${session.namespace}/serviceaccounts/${nameOnly(session)}/token`;
+    const answer = await session.client
+      .send("POST", path, { body: { apiVersion: "authentication.k8s.io/v1", kind: "TokenRequest", spec } })
+      .catch((error: unknown) => {
+        throw error instanceof StatusError ? new KubectlError(`failed to create token: ${error.message}`) : error;
+      });
+    session.print(`${String(mapAt(answer, "status")["token"])}${session.io.stdout.isTerminal ? "\n" : ""}`);
+    return undefined;
+  },
+};
+
 const bindingOf: Make = (session, name) => {
   const { flags } = session;
   const role = flags.has("role") ? flags.string("role") : "";
@@ -431,6 +469,30 @@ export const create: KubectlCommand = {
       ],
       ["pdb"],
     ),
+    generator(
+      "quota",
+      "v1",
+      "ResourceQuota",
+      "Create a resource quota",
+      quotaOf,
+      [flag.strings("hard", "resource=quantity"), flag.strings("scopes", "which pods it is about")],
+      ["resourcequota"],
+    ),
+    generator(
+      "priorityclass",
+      "scheduling.k8s.io/v1",
+      "PriorityClass",
+      "Create a priority class",
+      priorityOf,
+      [
+        flag.int("value", 0, "the priority"),
+        flag.bool("global-default", "pods that name none have it"),
+        flag.string("description", "what it is for"),
+        flag.string("preemption-policy", "PreemptLowerPriority or Never", { default: "PreemptLowerPriority" }),
+      ],
+      ["pc"],
+    ),
+    token,
     generator("rolebinding", RBAC, "RoleBinding", "Bind a role", bindingOf, [flag.string("role", "the role"), ...SUBJECT_FLAGS]),
     generator("clusterrolebinding", RBAC, "ClusterRoleBinding", "Bind a cluster role", bindingOf, SUBJECT_FLAGS),
   ],

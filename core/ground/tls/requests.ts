@@ -1,0 +1,37 @@
+/** Requests for certificates as Kubernetes has them: PEM, with a name and groups for a subject. */
+import { attributeName, attributeType, derName, readName } from "./distinguished-name.ts";
+import { DerError } from "./der.ts";
+import { pem } from "./self-signed.ts";
+import { type ReadRequest, readRequest, signerOf, signRequest } from "./signed.ts";
+import type { KeyObject } from "node:crypto";
+
+export interface Subject {
+  /** CN */
+  readonly name: string;
+  /** O, which Kubernetes reads as groups */
+  readonly organizations: readonly string[];
+}
+
+export function subjectName({ name, organizations }: Subject): Buffer {
+  return derName([...organizations.map((value) => ({ type: attributeType("O")!, value })), { type: attributeType("CN")!, value: name }]);
+}
+
+/** @param subject DER */
+export function subjectOf(subject: Buffer): Subject {
+  const values = (wanted: string): string[] => readName(subject).flatMap(({ type, value }) => (attributeName(type) === wanted ? [value] : []));
+  return { name: values("CN")[0] ?? "", organizations: values("O") };
+}
+
+export function requestPem(subject: Subject, own: { readonly key: KeyObject; readonly publicKey: KeyObject }): string {
+  return pem(
+    "CERTIFICATE REQUEST",
+    signRequest({ subject: subjectName(subject), publicKey: own.publicKey, extensions: [], attributes: [] }, signerOf(own.key)),
+  );
+}
+
+/** @throws DerError, or node's error where its key is none */
+export function requestOfPem(text: string): ReadRequest {
+  const body = /-----BEGIN CERTIFICATE REQUEST-----([^-]*)-----END/.exec(text)?.[1];
+  if (body === undefined) throw new DerError("PEM block type must be CERTIFICATE REQUEST");
+  return readRequest(Buffer.from(body, "base64"));
+}

@@ -1,0 +1,200 @@
+/**
+ * kube-scheduler and kube-controller-manager in their containers. Each reads its flags and its kubeconfig, answers its probes, waits
+ * for its lease, and works through the API server as whoever it is there. They run in the lab's process: six more would take 400 MB.
+ */
+import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { createServer, type Server } from "node:https";
+import type { HostAddressBook } from "../../ground/platform/address-book.ts";
+import type { Clock } from "../../ground/platform/clock.ts";
+import { userAgentOf } from "../../ground/platform/kubernetes-versions.ts";
+import { Authority } from "../../ground/tls/authority.ts";
+import { selfSigned } from "../../ground/tls/self-signed.ts";
+import { KubeClient } from "../../kubernetes/client/kube-client.ts";
+import { KubeconfigError, readAccess } from "../../kubernetes/client/kubeconfig.ts";
+import { Cluster, MIRRORED } from "../../kubernetes/controllers/cluster.ts";
+import { Leader } from "../../kubernetes/controllers/leader.ts";
+import { manage, type ManagerOptions } from "../../kubernetes/controllers/manager.ts";
+import { OuterDoor } from "../../kubernetes/controllers/outer-door.ts";
+import { SCHEDULED, Scheduler } from "../../kubernetes/controllers/scheduling/scheduler.ts";
+import { parseDuration } from "../../programs/go/duration.ts";
+import type { FileTree } from "../files/host-tree.ts";
+import { Klog } from "../kubelet/klog.ts";
+import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
+import { partFlags, StartProblem } from "./flags.ts";
+
+export const ELECTED_PORTS = { "kube-scheduler": 10_259, "kube-controller-manager": 10_257 } as const;
+export type ElectedName = keyof typeof ELECTED_PORTS;
+
+export interface ElectedOptions {
+  readonly name: ElectedName;
+  readonly args: readonly string[];
+  readonly version: string;
+  readonly host: string;
+  /** what its container sees */
+  readonly tree: FileTree;
+  readonly book: HostAddressBook;
+  readonly clock: Clock;
+  readonly pid: number;
+  readonly write: (line: string) => void;
+}
+
+/** An API server that does not answer must not hold up the end. */
+const FAREWELL_MS = 1000;
+
+export class ElectedPart implements RunningService {
+  readonly pid: number;
+  readonly ready = Promise.resolve();
+  readonly ended: Promise<ServiceEnd>;
+  private finish!: (end: ServiceEnd) => void;
+  private readonly log: Klog;
+  private client: KubeClient | undefined;
+  private server: Server | undefined;
+  private leader: Leader | undefined;
+  private cluster: Cluster | undefined;
+  private over = false;
+
+  constructor(private readonly options: ElectedOptions) {
+    this.pid = options.pid;
+    this.ended = new Promise((resolve) => (this.finish = resolve));
+    this.log = new Klog((line) => void (this.over || options.write(line)), options.clock, 1);
+    try {
+      this.begin(partFlags(options.name, options.args));
+    } catch (error) {
+      if (!(error instanceof StartProblem || error instanceof KubeconfigError)) throw error;
+      this.fail(error.message);
+    }
+  }
+
+  status(): string {
+    return "";
+  }
+
+  stop(graceMs: number): void {
+    this.signal(graceMs === 0 ? "SIGKILL" : "SIGTERM");
+  }
+
+  signal(signal: NodeJS.Signals): boolean {
+    if (signal === "SIGKILL") this.end({ code: null, signal, failure: "" });
+    if (signal !== "SIGTERM" && signal !== "SIGINT") return true;
+    const end = (): void => this.end({ code: 0, signal: null, failure: "" });
+    const timer = this.options.clock.after(FAREWELL_MS, end);
+    void this.cluster?.close();
+    void Promise.resolve(this.leader?.close()).then(() => {
+      timer.cancel();
+      end();
+    });
+    return true;
+  }
+
+  private begin(flags: ReadonlyMap<string, string>): void {
+    const { name, version, host, tree, book, clock } = this.options;
+    const kubeconfig = flags.get("kubeconfig");
+    if (kubeconfig === undefined)
+      throw new StartProblem("invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable");
+    const read = (path: string): string => readFileSync(tree.real(path), "utf8");
+    for (const other of ["authentication-kubeconfig", "authorization-kubeconfig"]) readAccess(flags.get(other) ?? kubeconfig, read);
+    this.client = new KubeClient(readAccess(kubeconfig, read), book, userAgentOf(name, version));
+    const settings = name === "kube-scheduler" ? undefined : this.managerOptions(flags);
+    const door = new OuterDoor(this.client, flags.get("use-service-account-credentials") === "true");
+    const work = (): void => {
+      const log = (text: string): void => this.log.error("reflector.go:166", "Unhandled Error", text);
+      const cluster = (this.cluster = new Cluster({ door, mirrored: settings === undefined ? SCHEDULED : MIRRORED, clock, draw: Math.random, log }));
+      const scheduler = new Scheduler(cluster);
+      cluster.start();
+      if (settings === undefined) cluster.repeat(() => scheduler.sync());
+      else manage(cluster, settings);
+    };
+    this.log.info("server.go:166", `Starting ${name}`, { version });
+    this.listen(flags.get("bind-address") ?? "0.0.0.0", Number(flags.get("secure-port") ?? ELECTED_PORTS[name]));
+    if (flags.get("leader-elect") === "false") return work();
+    const lease = `kube-system/${name}`;
+    this.log.plain("I", "leaderelection.go:257", `attempting to acquire leader lease ${lease}...`);
+    this.leader = new Leader({
+      door,
+      clock,
+      name,
+      identity: `${host}_${randomUUID()}`,
+      onFailure: (why) => this.log.plain("E", "leaderelection.go:436", `error retrieving resource lock ${lease}: ${why}`),
+      onChange: (leads) => {
+        this.log.plain(
+          "I",
+          "leaderelection.go:271",
+          leads ? `successfully acquired lease ${lease}` : `failed to renew lease ${lease}: context deadline exceeded`,
+        );
+        // what it remembers may be wrong by now: it ends, and its kubelet starts it anew
+        if (leads) work();
+        else this.fail("leaderelection lost");
+      },
+    });
+    this.leader.start();
+  }
+
+  /** @throws StartProblem */
+  private managerOptions(flags: ReadonlyMap<string, string>): ManagerOptions {
+    const file = (flag: string): string => {
+      const path = flags.get(flag);
+      try {
+        return path === undefined ? "" : readFileSync(this.options.tree.real(path), "utf8");
+      } catch (error) {
+        throw new StartProblem(`error reading --${flag}: open ${path!}: no such file or directory`, { cause: error });
+      }
+    };
+    const parsed = <T>(flag: string, parse: () => T): T => {
+      try {
+        return parse();
+      } catch (error) {
+        throw error instanceof StartProblem
+          ? error
+          : new StartProblem(`invalid argument "${flags.get(flag)!}" for "--${flag}" flag: ${(error as Error).message}`, { cause: error });
+      }
+    };
+    const ms = (flag: string, usual: string): number => parsed(flag, () => parseDuration(flags.get(flag) ?? usual) / 1e6);
+    for (const flag of ["client-ca-file", "requestheader-client-ca-file", "service-account-private-key-file"]) file(flag);
+    const [cert, key] = [file("cluster-signing-cert-file"), file("cluster-signing-key-file")];
+    const named = (flags.get("controllers") ?? "*")
+      .split(",")
+      .map((one) => one.replace(/-controller$/, "").replace(/(?<=\w)-(signer|cleaner|collector|lifecycle)/, "$1"));
+    const podRange = flags.get("allocate-node-cidrs") === "true" ? flags.get("cluster-cidr") : undefined;
+    return {
+      rootCa: file("root-ca-file"),
+      ...(cert !== "" && {
+        signing: { authority: parsed("cluster-signing-key-file", () => Authority.of(cert, key)), durationMs: ms("cluster-signing-duration", "8760h") },
+      }),
+      ...(podRange !== undefined && { podRange }),
+      nodeGraceMs: ms("node-monitor-grace-period", "40s"),
+      isOn: (one) => named.includes(one) || (named.includes("*") && !named.includes(`-${one}`) && one !== "bootstrapsigner" && one !== "tokencleaner"),
+    };
+  }
+
+  private listen(host: string, port: number): void {
+    const failed = (why: string): void => this.fail(`failed to create listener: failed to listen on ${host}:${port}: listen tcp ${host}:${port}: bind: ${why}`);
+    const { certificate: cert, key } = selfSigned(["localhost", "127.0.0.1"], 1, new Date(this.options.clock.now()));
+    this.server = createServer({ cert, key }, ({ url = "" }, response) => {
+      const isHealth = /^\/(healthz|livez|readyz)/.test(url);
+      response.writeHead(isHealth ? 200 : 403).end(isHealth ? "ok" : `forbidden: User "system:anonymous" cannot get path "${url}"`);
+    });
+    this.server.on("error", () => failed("address already in use")).unref();
+    try {
+      this.server.listen(this.options.book.listenAt({ host, port }), () => this.log.plain("I", "secure_serving.go:213", `Serving securely on ${host}:${port}`));
+    } catch {
+      throw new StartProblem(
+        `failed to create listener: failed to listen on ${host}:${port}: listen tcp ${host}:${port}: bind: cannot assign requested address`,
+      );
+    }
+  }
+
+  private fail(why: string): void {
+    this.log.error("run.go:72", "command failed", why);
+    this.end({ code: 1, signal: null, failure: "" });
+  }
+
+  private end(end: ServiceEnd): void {
+    this.over = true;
+    this.leader?.abandon();
+    void this.cluster?.close();
+    this.client?.close();
+    this.server?.close().closeAllConnections();
+    this.finish(end);
+  }
+}

@@ -1,0 +1,31 @@
+/** A node has a network for its pods when a plugin has left its configuration. The plugin's pod is pretended: the kubelet writes the file for it. */
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import type { PodHost } from "../../kubernetes/controllers/pretended/pods.ts";
+import { listAt, textAt } from "../../kubernetes/server/kube-object.ts";
+import type { HostFiles } from "../shell/world.ts";
+
+const FOLDER = "/etc/cni/net.d";
+
+export function configureNetwork(tree: HostFiles, name: string): void {
+  mkdirSync(tree.real(FOLDER), { recursive: true });
+  writeFileSync(tree.real(`${FOLDER}/10-${name}.conflist`), `${JSON.stringify({ cniVersion: "1.0.0", name, plugins: [{ type: "pretended" }] }, null, 2)}\n`);
+}
+
+export function podNetwork(tree: HostFiles, onChange: () => void): PodHost {
+  return {
+    networkProblem: () =>
+      existsSync(tree.real(FOLDER)) && readdirSync(tree.real(FOLDER)).some((name) => /\.(conf|conflist|json)$/.test(name))
+        ? ""
+        : "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized",
+    started(pod) {
+      if (
+        !listAt(pod, "spec.volumes").some(
+          (volume) => ["/etc", "/etc/cni", FOLDER].includes(textAt(volume, "hostPath.path")) && textAt(volume, "name").includes("cni"),
+        )
+      )
+        return;
+      configureNetwork(tree, pod.metadata.ownerReferences?.[0]?.name ?? pod.metadata.name!);
+      onChange();
+    },
+  };
+}

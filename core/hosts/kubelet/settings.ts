@@ -1,0 +1,78 @@
+/** What a kubelet is told by its flags and its configuration, and why it does not start with that. */
+import { existsSync, readFileSync } from "node:fs";
+import { parse } from "yaml";
+import { at, textAt } from "../../kubernetes/server/kube-object.ts";
+import { partFlags, StartProblem } from "../control-plane/flags.ts";
+import type { FileTree } from "../files/host-tree.ts";
+import { SWAPS } from "../shell/kernel-files.ts";
+
+export interface KubeletSettings {
+  /** "": the host's name */
+  readonly node: string;
+  /** of static pods; "": there are none */
+  readonly folder: string;
+  /** whose certificates are let in; "": nobody's */
+  readonly clientCa: string;
+  /** "": it works without an API server */
+  readonly kubeconfig: string;
+  readonly bootstrapKubeconfig: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly taints: readonly { readonly key: string; readonly value: string; readonly effect: string }[];
+  readonly maxPods: string;
+}
+
+/** A KubeletConfiguration. @throws Error in the kubelet's words */
+export function readConfig(text: string): unknown {
+  const config: unknown = parse(text);
+  const kind = textAt(config, "kind");
+  if (kind === "") throw new Error("failed to decode: Object 'Kind' is missing");
+  if (kind !== "KubeletConfiguration") throw new Error(`failed to decode: no kind "${kind}" is registered for version "${textAt(config, "apiVersion")}"`);
+  return config;
+}
+
+export const folderIn = (config: unknown): string => textAt(config, "staticPodPath").replace(/(?<=.)\/+$/, "");
+
+/** @throws StartProblem */
+export function kubeletSettings(args: readonly string[], tree: FileTree, runtimeRuns: boolean): KubeletSettings {
+  const flags = partFlags("kubelet", args);
+  const file = flags.get("config");
+  let config: unknown;
+  try {
+    config = file === undefined ? {} : readConfig(readFileSync(tree.real(file), "utf8"));
+  } catch (error) {
+    const missing = `failed to read kubelet config file "${file!}", error: open ${file!}: no such file or directory`;
+    const why = (error as NodeJS.ErrnoException).code === "ENOENT" ? missing : tree.shownText((error as Error).message);
+    throw new StartProblem(`failed to load kubelet config file, path: ${file!}, error: failed to load Kubelet config file ${file!}, error ${why}`, {
+      cause: error,
+    });
+  }
+  const setting = (flag: string, path: string): string => flags.get(flag) ?? textAt(config, path);
+  const clientCa = setting("client-ca-file", "authentication.x509.clientCAFile");
+  if (clientCa !== "" && !existsSync(tree.real(clientCa)))
+    throw new StartProblem(`failed to construct kubelet dependencies: unable to load client CA file ${clientCa}: open ${clientCa}: no such file or directory`);
+  const socket = setting("container-runtime-endpoint", "containerRuntimeEndpoint") || "unix:///run/containerd/containerd.sock";
+  if (!runtimeRuns || !socket.endsWith("/run/containerd/containerd.sock"))
+    throw new StartProblem(
+      `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${socket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket.replace("unix://", "")}: connect: no such file or directory"`,
+    );
+  const swaps = existsSync(tree.real(SWAPS)) ? readFileSync(tree.real(SWAPS), "utf8").trim().split("\n") : [];
+  if (swaps.length > 1 && flags.get("fail-swap-on") !== "false" && at(config, "failSwapOn") !== false)
+    throw new StartProblem(
+      `failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false. /proc/swaps contained: [${swaps.join(" ")}]`,
+    );
+  const list = (flag: string): string[][] =>
+    (flags.get(flag) ?? "")
+      .split(",")
+      .filter(Boolean)
+      .map((one) => one.split(/[=:]/));
+  return {
+    node: flags.get("hostname-override") ?? "",
+    folder: flags.get("pod-manifest-path") ?? folderIn(config),
+    clientCa,
+    kubeconfig: flags.get("kubeconfig") ?? "",
+    bootstrapKubeconfig: flags.get("bootstrap-kubeconfig") ?? "",
+    labels: Object.fromEntries(list("node-labels").map(([name = "", value = ""]) => [name, value])),
+    taints: list("register-with-taints").map((parts) => ({ key: parts[0]!, value: parts.length > 2 ? parts[1]! : "", effect: parts.at(-1)! })),
+    maxPods: setting("max-pods", "maxPods") || "110",
+  };
+}

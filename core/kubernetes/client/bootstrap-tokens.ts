@@ -1,0 +1,20 @@
+/** Bootstrap tokens (k8s.io/cluster-bootstrap): secrets in kube-system by which a joining node and its cluster come to believe each other. Pure. */
+import { createHmac } from "node:crypto";
+import { textAt } from "../server/kube-object.ts";
+
+export const TOKEN_TYPE = "bootstrap.kubernetes.io/token";
+export const TOKEN_FORM = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
+/** In the ConfigMap kube-public/cluster-info, before a token's id. */
+export const SIGNATURE_KEY = "jws-kubeconfig-";
+
+/** A value of a secret as text. */
+export function secretText(secret: unknown, name: string): string {
+  return Buffer.from(textAt(secret, `data.${name}`), "base64").toString();
+}
+
+/** A JWS without its content (RFC 7515, appendix F): who has the token can tell that the cluster has it too. */
+export function signatureOf(content: string, id: string, secret: string): string {
+  const header = Buffer.from(JSON.stringify({ alg: "HS256", kid: id })).toString("base64url");
+  const signed = `${header}.${Buffer.from(content).toString("base64url")}`;
+  return `${header}..${createHmac("sha256", secret).update(signed).digest("base64url")}`;
+}

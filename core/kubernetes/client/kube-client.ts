@@ -1,0 +1,165 @@
+/** The way of a cluster's own parts to an API server: JSON over HTTPS, and watches. What is refused, or not answered, is an ApiError. */
+import type { ClientRequest, IncomingMessage } from "node:http";
+import { Agent, request } from "node:https";
+import { isIP } from "node:net";
+import { createInterface } from "node:readline";
+import { text } from "node:stream/consumers";
+import { checkServerIdentity } from "node:tls";
+import type { AddressBook } from "../../ground/platform/address-book.ts";
+import { dialWords } from "../../ground/tls/dial-words.ts";
+import type { KubeObject } from "../schema/index.ts";
+import { ApiError } from "../server/api-error.ts";
+import { textAt } from "../server/kube-object.ts";
+import type { Access } from "./kubeconfig.ts";
+
+export const MERGE_PATCH = "application/merge-patch+json";
+/** The code of an ApiError where nobody has answered. */
+export const UNANSWERED = 0;
+const CALL_MS = 10_000;
+
+export interface Asked {
+  readonly body?: unknown;
+  /** of the body, where it is not JSON */
+  readonly type?: string;
+  /** somebody else than the kubeconfig says, for this request */
+  readonly as?: { readonly token: string; readonly agent: string };
+}
+
+export class KubeClient {
+  /** A connection that has shown a certificate is that certificate's user, whatever token comes over it. */
+  private readonly agents = { own: new Agent({ keepAlive: true }), plain: new Agent({ keepAlive: true }) };
+  private closed = false;
+
+  /** @param userAgent such as kubelet/v1.32.4 */
+  constructor(
+    readonly access: Access,
+    private readonly book: AddressBook,
+    readonly userAgent: string,
+  ) {}
+
+  close(): void {
+    this.closed = true;
+    for (const agent of Object.values(this.agents)) agent.destroy();
+  }
+
+  /** @param path with its query @throws ApiError */
+  async call<T = KubeObject>(method: string, path: string, asked: Asked = {}): Promise<T> {
+    let code: number;
+    let answer: string;
+    try {
+      const response = await this.open(method, path, asked, CALL_MS).answer;
+      code = response.statusCode ?? 0;
+      answer = await text(response);
+    } catch (error) {
+      throw this.unanswered(method, path, error as Error);
+    }
+    const value = jsonOrText(answer);
+    if (code >= 200 && code < 300) return value as T;
+    throw new ApiError(
+      code,
+      textAt(value, "reason"),
+      textAt(value, "message") || `an error on the server (${JSON.stringify(answer)}) has prevented the request from succeeding`,
+    );
+  }
+
+  /** @returns undefined where there is no such object @throws ApiError */
+  find(method: string, path: string, asked: Asked = {}): Promise<KubeObject | undefined> {
+    return this.call(method, path, asked).catch((error: unknown) => {
+      if (error instanceof ApiError && error.code === 404) return undefined;
+      throw error;
+    });
+  }
+
+  /** Each event of a watch, until it ends, which `onEnd` is told once. @returns the way to end it, of which nobody is told */
+  watch(path: string, onEvent: (type: string, object: KubeObject) => void, onEnd: () => void): () => void {
+    let over = false;
+    let sent: ClientRequest | undefined;
+    const stop = (): void => {
+      over = true;
+      sent?.destroy();
+    };
+    const read = async (): Promise<void> => {
+      const opened = this.open("GET", path, {}, 0);
+      sent = opened.sent;
+      const response = await opened.answer;
+      if (response.statusCode !== 200) return;
+      for await (const line of createInterface({ input: response })) {
+        const { type, object } = JSON.parse(line) as { readonly type: string; readonly object: KubeObject };
+        if (over || type === "ERROR") return;
+        onEvent(type, object);
+      }
+    };
+    const ended = (): void => {
+      if (over) return;
+      stop();
+      onEnd();
+    };
+    read().then(ended, ended);
+    return stop;
+  }
+
+  private open(
+    method: string,
+    path: string,
+    { body, type, as }: Asked,
+    timeout: number,
+  ): { readonly sent: ClientRequest; readonly answer: Promise<IncomingMessage> } {
+    if (this.closed) throw new Error("context canceled");
+    const { server, ca, cert, key, token } = this.access;
+    const { hostname, host, port } = new URL(server);
+    const payload = body === undefined ? undefined : Buffer.from(JSON.stringify(body));
+    const bearer = as?.token ?? token;
+    const sent = request({
+      ...this.book.resolve({ host: hostname, port: Number(port || 443) }),
+      method,
+      path,
+      timeout,
+      headers: {
+        host,
+        accept: "application/json",
+        "user-agent": as?.agent ?? this.userAgent,
+        ...(bearer !== undefined && { authorization: `Bearer ${bearer}` }),
+        ...(payload !== undefined && { "content-type": type ?? "application/json", "content-length": payload.length }),
+      },
+      servername: isIP(hostname) === 0 ? hostname : "",
+      checkServerIdentity: (_, certificate) => checkServerIdentity(hostname, certificate),
+      ...(ca === undefined ? { rejectUnauthorized: false } : { ca }),
+      ...(as === undefined && cert !== undefined ? { cert, key, agent: this.agents.own } : { agent: this.agents.plain }),
+    });
+    sent.on("timeout", () => sent.destroy(Object.assign(new Error("timed out"), { code: "REQUEST_TIMEOUT" })));
+    const answer = new Promise<IncomingMessage>((resolve, reject) => sent.on("response", resolve).on("error", reject));
+    sent.end(payload);
+    return { sent, answer };
+  }
+
+  private unanswered(method: string, path: string, error: Error): ApiError {
+    const { server } = this.access;
+    const why = `${method[0]!}${method.slice(1).toLowerCase()} ${JSON.stringify(server + path)}: ${dialWords(error, new URL(server).host)}`;
+    return new ApiError(UNANSWERED, "", why, undefined, { cause: error });
+  }
+}
+
+/** The pages about health are text. */
+function jsonOrText(answer: string): unknown {
+  try {
+    return JSON.parse(answer);
+  } catch {
+    return answer;
+  }
+}
+
+/** Where objects of a resource lie, or one of them. */
+export function pathOf(
+  type: { readonly group: string; readonly version: string; readonly plural: string },
+  namespace = "",
+  ...below: readonly string[]
+): string {
+  const parts = [
+    type.group === "" ? "api" : `apis/${type.group}`,
+    type.version,
+    namespace === "" ? "" : `namespaces/${namespace}`,
+    type.plural,
+    ...below.map(encodeURIComponent),
+  ];
+  return `/${parts.filter((one) => one !== "").join("/")}`;
+}

@@ -1,0 +1,87 @@
+/** kubeconfig files as the parts of a cluster read them and kubeadm writes them: one server, and who one is to it. */
+import { posix } from "node:path";
+import { parse } from "yaml";
+import { at, listAt, textAt } from "../server/kube-object.ts";
+
+export interface Access {
+  /** such as https://127.0.1.1:6443 */
+  readonly server: string;
+  /** PEM; absent: whoever answers is believed */
+  readonly ca?: string;
+  readonly cert?: string;
+  readonly key?: string;
+  readonly token?: string;
+}
+
+/** In the words of client-go's clientcmd. */
+export class KubeconfigError extends Error {
+  override readonly name = "KubeconfigError";
+  readonly code = "kubernetes.kubeconfig";
+}
+
+/** What its current context says. @param read a file's text, or throws the system's error @throws KubeconfigError */
+export function readAccess(file: string, read: (path: string) => string): Access {
+  const text = (path: string, words: (why: string) => string): string => {
+    try {
+      return read(path);
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      throw new KubeconfigError(words(code === "ENOENT" ? "no such file or directory" : code === "EISDIR" ? "is a directory" : "permission denied"), {
+        cause: error,
+      });
+    }
+  };
+  const written = text(file, (why) => `stat ${file}: ${why}`);
+  let config: unknown;
+  try {
+    config = parse(written);
+  } catch (error) {
+    throw new KubeconfigError(`error loading config file ${JSON.stringify(file)}: yaml: ${(error as Error).message.split("\n")[0]!}`, { cause: error });
+  }
+  const entry = (list: string, name: string): unknown => listAt(config, list).find((one) => textAt(one, "name") === name);
+  const current = textAt(config, "current-context");
+  const context = at(entry("contexts", current), "context");
+  if (current !== "" && context === undefined) throw new KubeconfigError(`invalid configuration: context was not found for specified context: ${current}`);
+  const cluster = at(entry("clusters", textAt(context, "cluster")), "cluster");
+  const user = at(entry("users", textAt(context, "user")), "user");
+  const server = textAt(cluster, "server").replace(/\/+$/, "");
+  if (server === "") throw new KubeconfigError("invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable");
+  if (!URL.canParse(server)) throw new KubeconfigError(`host must be a URL or a host:port pair: ${JSON.stringify(server)}`);
+  const material = (from: unknown, name: string): string => {
+    const path = textAt(from, name);
+    if (path === "" || textAt(from, `${name}-data`) !== "") return Buffer.from(textAt(from, `${name}-data`), "base64").toString();
+    return text(posix.resolve(posix.dirname(file), path), (why) => `invalid configuration: unable to read ${name} ${path} due to open ${path}: ${why}`);
+  };
+  const parts = { cert: material(user, "client-certificate"), key: material(user, "client-key"), token: textAt(user, "token") };
+  const trust = at(cluster, "insecure-skip-tls-verify") === true ? {} : { ca: material(cluster, "certificate-authority") };
+  return { server, ...trust, ...Object.fromEntries(Object.entries(parts).filter(([, value]) => value !== "")) };
+}
+
+/** @param files where certificate and key lie; absent: they stand in the file itself */
+export function kubeconfigText(cluster: string, user: string, access: Access, files?: string): string {
+  const data = (pem = ""): string => Buffer.from(pem).toString("base64");
+  const credentials =
+    files !== undefined
+      ? [`client-certificate: ${files}`, `client-key: ${files}`]
+      : access.token !== undefined
+        ? [`token: ${access.token}`]
+        : [`client-certificate-data: ${data(access.cert)}`, `client-key-data: ${data(access.key)}`];
+  return `apiVersion: v1
+clusters:
+- cluster:
+    certificate-authority-data: ${data(access.ca)}
+    server: ${access.server}
+  name: ${cluster}
+contexts:
+- context:
+    cluster: ${cluster}
+    user: ${user}
+  name: ${user}@${cluster}
+current-context: ${user}@${cluster}
+kind: Config
+preferences: {}
+users:
+- name: ${user}
+  user:
+${credentials.map((line) => `    ${line}\n`).join("")}`;
+}

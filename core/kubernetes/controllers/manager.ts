@@ -1,0 +1,99 @@
+/** All controllers of a controller manager. They go by level, not by edge: every change has them look at all there is. */
+import { UNANSWERED } from "../client/kube-client.ts";
+import { ApiError } from "../server/api-error.ts";
+import { syncAutoscalers } from "./autoscaler.ts";
+import { approveRequests, type Signing, signRequests } from "./certificates.ts";
+import type { Cluster } from "./cluster.ts";
+import { syncCronJobs } from "./cronjobs.ts";
+import { syncDaemonSets } from "./daemonset.ts";
+import { syncDeployments } from "./deployment.ts";
+import { syncBudgets } from "./disruption.ts";
+import { syncEndpoints } from "./endpoints.ts";
+import { collect } from "./garbage.ts";
+import { syncJobs } from "./jobs.ts";
+import { emptyNamespaces, furnishNamespaces } from "./namespaces.ts";
+import { giveRanges } from "./node-ranges.ts";
+import { NodeLifecycle } from "./nodes.ts";
+import { syncQuotas } from "./quota.ts";
+import { syncReplicaSets } from "./replicaset.ts";
+import { syncStatefulSets } from "./statefulset.ts";
+import { cleanTokens, ClusterInfoSigner } from "./tokens.ts";
+import { syncVolumes } from "./volumes.ts";
+
+export interface ManagerOptions {
+  /** what pods verify the API server by; "": not known */
+  readonly rootCa: string;
+  /** absent: no certificate request is approved or signed */
+  readonly signing?: Signing;
+  /** --cluster-cidr, where nodes are to get a part of it */
+  readonly podRange?: string;
+  /** --node-monitor-grace-period */
+  readonly nodeGraceMs?: number;
+  /** --controllers, by their short names */
+  readonly isOn: (controller: string) => boolean;
+}
+
+/** Nothing has changed: nodes may have fallen silent all the same. */
+export const IDLE_MS = 5000;
+/** The collector reads everything: at once where something went, otherwise so often. */
+const GARBAGE_MS = 15_000;
+const AGAIN_MS = 1000;
+
+/** @param leads nothing is done while it says no */
+export function manage(cluster: Cluster, options: ManagerOptions, leads: () => boolean = () => true): void {
+  const { rootCa, signing, podRange, isOn } = options;
+  const [claims, leftOut] = [new Map<string, string>(), new Map<string, number>()];
+  const nodes = new NodeLifecycle(cluster, options.nodeGraceMs);
+  const signer = new ClusterInfoSigner(cluster);
+  let garbage = { at: -Infinity, deletions: 0 };
+  /** Some say how many ms may pass until they look again. */
+  const controllers: Readonly<Record<string, (cluster: Cluster) => Promise<unknown> | undefined>> = {
+    bootstrapsigner: () => signer.sync(),
+    tokencleaner: cleanTokens,
+    csrapproving: () => signing && approveRequests(cluster),
+    csrsigning: () => signing && signRequests(cluster, signing),
+    nodeipam: () => (podRange === undefined ? undefined : giveRanges(cluster, podRange)),
+    horizontalpodautoscaling: syncAutoscalers,
+    deployment: syncDeployments,
+    replicaset: syncReplicaSets,
+    daemonset: syncDaemonSets,
+    statefulset: syncStatefulSets,
+    endpoint: syncEndpoints,
+    disruption: syncBudgets,
+    resourcequota: syncQuotas,
+    "persistentvolume-binder": () => syncVolumes(cluster, claims),
+    cronjob: () => syncCronJobs(cluster, leftOut),
+    job: syncJobs,
+    nodelifecycle: () => nodes.sync(),
+    namespace: async () => ((await emptyNamespaces(cluster)) ? AGAIN_MS : IDLE_MS),
+    garbagecollector: () => {
+      const now = cluster.clock.monotonic();
+      if (cluster.deletions === garbage.deletions && now - garbage.at < GARBAGE_MS) return undefined;
+      garbage = { at: now, deletions: cluster.deletions };
+      return collect(cluster);
+    },
+  };
+  cluster.repeat(async () => {
+    let next = IDLE_MS;
+    let failure: ApiError | undefined;
+    for (const [name, sync] of Object.entries(controllers)) {
+      if (!leads() || !cluster.filled) break;
+      try {
+        const ms = isOn(name) ? await sync(cluster) : undefined;
+        if (typeof ms === "number") next = Math.min(next, ms);
+      } catch (error) {
+        // one that is refused something does not hold up the others
+        if (!(error instanceof ApiError) || error.code === UNANSWERED || error.code > 500) throw error;
+        failure ??= error;
+      }
+      await cluster.settle();
+    }
+    if (failure !== undefined) throw failure;
+    return next;
+  });
+  // beside the others: a pod that they make waits for its new namespace's service account
+  cluster.repeat(async () => {
+    if (leads() && isOn("serviceaccount")) await furnishNamespaces(cluster, rootCa);
+    return IDLE_MS;
+  });
+}

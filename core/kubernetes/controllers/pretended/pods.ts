@@ -1,0 +1,110 @@
+/**
+ * A kubelet's work for the pods that are bound to its node. No container runs, and everything that is written of them says so. What is
+ * real is how that travels: through the API server and etcd.
+ */
+import type { KubeObject } from "../../schema/index.ts";
+import { ApiError } from "../../server/api-error.ts";
+import { conditionOf } from "../../server/conditions.ts";
+import { type JsonMap, listAt, sameJson, textAt } from "../../server/kube-object.ts";
+import { isMirror } from "../../server/strategies.ts";
+import type { Cluster } from "../cluster.ts";
+import { isSilent } from "../nodes.ts";
+import { hasEnded } from "../pods.ts";
+import type { Machine } from "./node.ts";
+import { lacksOf } from "./references.ts";
+import { stepOf, type Surroundings } from "./status.ts";
+
+const NAME = "kubelet";
+const IDLE_MS = 10_000;
+/** From bound to running, and from deleted to gone. */
+const START_MS = 700;
+
+/** What a host with a kubelet of its own has to do with its pods. */
+export interface PodHost {
+  /** why pods cannot be given an address; "" where they can */
+  networkProblem(): string;
+  /** A pod's containers have begun. */
+  started(pod: KubeObject): void;
+}
+
+export class PretendedPods {
+  private addresses = 0;
+
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly machine: Machine,
+    private readonly host?: PodHost,
+  ) {}
+
+  /** @returns ms until it has something to do again */
+  async sync(): Promise<number> {
+    const node = this.cluster.get("nodes", "", this.machine.name);
+    let next = IDLE_MS;
+    // it would say that pods are ready of which the node's controller says otherwise
+    if (node === undefined || isSilent(node)) return next;
+    // the pod that a mirror pod shows is a real one
+    for (const pod of this.cluster.all("pods"))
+      if (textAt(pod, "spec.nodeName") === this.machine.name && !isMirror(pod)) next = Math.min(next, await this.syncPod(pod, node));
+    return Math.max(50, next);
+  }
+
+  private async syncPod(pod: KubeObject, node: KubeObject): Promise<number> {
+    const { cluster } = this;
+    const now = cluster.clock.now();
+    const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata;
+    if (deletionTimestamp !== undefined) {
+      // somebody's finalizer is all that is left
+      if (deletionGracePeriodSeconds === 0) return IDLE_MS;
+      const left = Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1000 + START_MS - now;
+      if (left > 0) return left;
+      await cluster.tell(pod, "Normal", "Killing", "Stopping the pretended containers", NAME);
+      await cluster.remove("", "pods", pod, NAME, { grace: 0, propagation: "" });
+      return IDLE_MS;
+    }
+    if (hasEnded(pod)) return IDLE_MS;
+    const isNew = textAt(pod, "status.podIP") === "";
+    const left = Date.parse(String(conditionOf(pod, "PodScheduled")?.["lastTransitionTime"] ?? creationTimestamp)) + START_MS - now;
+    if (isNew && left > 0) return left;
+    const around = { now, hostIp: this.machine.address, podIp: isNew ? this.freeAddress(node) : "", ...(await this.lacks(pod)) };
+    const { status, events, inMs } = stepOf(pod, around);
+    if (sameJson(status, pod["status"])) return inMs;
+    if ((await cluster.change("", "pods", pod, "status", NAME, (found) => ({ ...found, status: stepOf(found, around).status }))) === undefined) return inMs;
+    if (isNew && status["podIP"] !== undefined) {
+      this.addresses++;
+      this.host?.started(pod);
+    }
+    for (const event of events) await cluster.tell(pod, ...event, NAME);
+    return inMs;
+  }
+
+  private async lacks(pod: KubeObject): Promise<Pick<Surroundings, "hindrance" | "unconfigured">> {
+    const none = { hindrance: undefined, unconfigured: new Map() };
+    const network = textAt(pod, "status.podIP") === "" && (pod["spec"] as JsonMap)["hostNetwork"] !== true ? (this.host?.networkProblem() ?? "") : "";
+    if (network !== "") return { ...none, hindrance: ["NetworkNotReady", `network is not ready: ${network}`] };
+    const statuses = listAt(pod, "status.containerStatuses");
+    if (statuses.length > 0 && statuses.every((one) => textAt(one, "containerID") !== "")) return none;
+    return lacksOf(pod, (plural, name) =>
+      this.cluster.read("", plural, pod.metadata.namespace!, name, NAME).catch((error: unknown) => {
+        // the node authorizer has not heard of this pod yet
+        if (error instanceof ApiError && error.code === 403) return undefined;
+        throw error;
+      }),
+    );
+  }
+
+  /** In the node's own /24, as a network plugin would give. */
+  private freeAddress(node: KubeObject): string {
+    const taken = new Set(this.cluster.all("pods").map((one) => textAt(one, "status.podIP")));
+    const own = Math.max(0, Number(this.machine.address.split(".").at(-1)) - 1);
+    const range = /^[\d.]+(?=\.0\/)/.exec(textAt(node, "spec.podCIDR"))?.[0] ?? `10.244.${this.host === undefined ? this.rank() : own}`;
+    for (let tries = 0; tries < 253; tries++) {
+      const address = `${range}.${2 + ((this.addresses + tries) % 253)}`;
+      if (!taken.has(address)) return address;
+    }
+    return `${range}.254`;
+  }
+
+  private rank(): number {
+    return this.cluster.all("nodes").filter(({ metadata }) => metadata.name! < this.machine.name).length;
+  }
+}

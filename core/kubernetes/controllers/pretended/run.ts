@@ -1,0 +1,78 @@
+/**
+ * What a pretended container would do. Nothing runs, so its spec is read for what is plain to see: the time that its command sleeps,
+ * the code that it exits with, a probe that cannot succeed. Whatever is not plain goes well. Pure.
+ */
+import { at, type JsonMap, listAt, numberAt, textAt } from "../../server/kube-object.ts";
+import { officialName } from "./images.ts";
+
+/** Of a command that does not sleep. */
+const WORK_MS = 1000;
+const UNITS: Readonly<Record<string, number>> = { "": 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
+/** Their own program is a shell, which ends at once where nobody types. */
+const SHELLS = ["alpine", "busybox", "debian", "ubuntu"];
+const WEB_SERVERS = ["httpd", "nginx"];
+const BRIEF = /^(cat|date|echo|env|exit|false|ls|mkdir|printenv|printf|rm|sleep|touch|true)$/;
+
+const commandOf = (container: JsonMap): string => [...listAt(container, "command"), ...listAt(container, "args")].map(String).join(" ");
+
+function isBrief(command: string): boolean {
+  const steps = command
+    .replace(/^\S*sh -\w*c /, "")
+    .split(/[;&|\n]+/)
+    .map((step) => step.trim());
+  return steps.every((step) => step === "" || BRIEF.test(step.split(" ")[0]!.split("/").at(-1)!));
+}
+
+function exitCodeOf(command: string): number {
+  const exit = [...command.matchAll(/\bexit (\d+)/g)].at(-1)?.[1];
+  return exit === undefined ? Number(/(^|[/ ;&])false$/.test(command)) : Number(exit) % 256;
+}
+
+/**
+ * @param meant to "serve", where only a command that plainly ends does; to "end", as a job's and one that comes first; or "either"
+ * @returns undefined: it goes on
+ */
+export function runOf(container: JsonMap, meant: "serve" | "end" | "either"): { readonly ms: number; readonly exitCode: number } | undefined {
+  const command = commandOf(container);
+  const isShell = SHELLS.includes(officialName(textAt(container, "image"))) && container["stdin"] !== true;
+  if (command === "") return meant === "end" || isShell ? { ms: WORK_MS, exitCode: 0 } : undefined;
+  if (/\bsleep inf|\bwhile (true|:)|\btail -[fF]/.test(command) || (meant === "serve" && !isBrief(command))) return undefined;
+  const slept = [...command.matchAll(/\bsleep (\d+(?:\.\d+)?)([smhd]?)\b/g)].reduce((sum, [, count, unit]) => sum + Number(count) * UNITS[unit!]!, 0);
+  return { ms: Math.max(WORK_MS, slept), exitCode: exitCodeOf(command) };
+}
+
+/** @returns what the probe says each time, and after how many ms that counts as failure; undefined: there is none, or it succeeds */
+export function failureOf(
+  container: JsonMap,
+  which: "liveness" | "readiness" | "startup",
+  ip: string,
+): { readonly output: string; readonly ms: number } | undefined {
+  const probe = container[`${which}Probe`];
+  const output = probe === undefined ? undefined : outputOf(probe, container, ip);
+  const seconds = numberAt(probe, "initialDelaySeconds", 0) + numberAt(probe, "periodSeconds", 10) * numberAt(probe, "failureThreshold", 3);
+  return output === undefined ? undefined : { output, ms: seconds * 1000 };
+}
+
+function outputOf(probe: unknown, container: JsonMap, ip: string): string | undefined {
+  const image = officialName(textAt(container, "image"));
+  // beside the token of its account; what is mounted may be a file that is looked for, or another configuration
+  const isPlain = listAt(container, "volumeMounts").every((mount) => textAt(mount, "name").startsWith("kube-api-access-"));
+  const asked = listAt(probe, "exec.command").join(" ");
+  if (asked !== "") {
+    const file = /^cat (\/tmp\/\S+)$/.exec(asked)?.[1];
+    if (file !== undefined && isPlain && image !== "" && !commandOf(container).includes(file)) return `cat: can't open '${file}': No such file or directory`;
+    return isBrief(asked) && exitCodeOf(asked) !== 0 ? "" : undefined;
+  }
+  if (!WEB_SERVERS.includes(image) || !isPlain || commandOf(container) !== "") return undefined;
+  const named = at(probe, "httpGet.port") ?? at(probe, "tcpSocket.port");
+  const port = String(
+    at(
+      listAt(container, "ports").find((one) => at(one, "name") === named),
+      "containerPort",
+    ) ?? named,
+  );
+  const path = textAt(probe, "httpGet.path");
+  const refused = `dial tcp ${ip}:${port}: connect: connection refused`;
+  if (port !== "80") return path === "" ? refused : `Get "http://${ip}:${port}${path}": ${refused}`;
+  return ["", "/", "/index.html"].includes(path) ? undefined : "HTTP probe failed with statuscode: 404";
+}

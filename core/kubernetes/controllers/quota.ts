@@ -1,0 +1,23 @@
+/** How much of each ResourceQuota is used (kubernetes pkg/controller/resourcequota). Admission refuses by what is written here. */
+import { at, type JsonMap, sameJson } from "../server/kube-object.ts";
+import { countedBy, usedOf } from "../server/admission/quota-usage.ts";
+import { type Cluster, MIRRORED, type Mirrored } from "./cluster.ts";
+
+export async function syncQuotas(cluster: Cluster): Promise<void> {
+  for (const quota of cluster.all("resourcequotas")) {
+    const namespace = quota.metadata.namespace!;
+    const hard = (at(quota, "spec.hard") ?? {}) as JsonMap;
+    const used: JsonMap = {};
+    for (const name of Object.keys(hard)) {
+      const { group, plural } = countedBy(name);
+      const isMirrored = sameJson(MIRRORED[plural as Mirrored], {});
+      const objects = isMirrored
+        ? cluster.all(plural as Mirrored).filter(({ metadata }) => metadata.namespace === namespace)
+        : await cluster.door.list(group, plural, namespace);
+      used[name] = usedOf(quota, name, objects);
+    }
+    const status = Object.keys(hard).length === 0 ? {} : { hard, used };
+    if (!sameJson(at(quota, "status") ?? {}, status))
+      await cluster.change("", "resourcequotas", quota, "status", "resourcequota-controller", (found) => ({ ...found, status }));
+  }
+}

@@ -1,0 +1,69 @@
+/** What the scheduler makes of one pod: a node, pods that have to make room, or the sentence that says why it waits. Pure. */
+import type { KubeObject } from "../../schema/index.ts";
+import { numberAt, textAt } from "../../server/kube-object.ts";
+import { isMirror } from "../../server/strategies.ts";
+import { misfit, type Place, score } from "./fit.ts";
+
+export type Decision = { readonly node: string } | { readonly why: string; readonly victims?: readonly KubeObject[] };
+
+export const priorityOf = (pod: KubeObject): number => numberAt(pod, "spec.priority", 0);
+
+/** "0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable." */
+function tally(nodes: number, reasons: readonly string[]): string {
+  const counted = [...new Set(reasons)].map((reason) => `${reasons.filter((one) => one === reason).length} ${reason}`);
+  return `0/${nodes} nodes are available: ${counted.sort().join(", ")}.`;
+}
+
+const NO_HELP = "Preemption is not helpful for scheduling";
+
+/** @param volumes those behind its claims, or what is wrong with a claim */
+export function decide(pod: KubeObject, all: readonly Place[], volumes: readonly KubeObject[] | string): Decision {
+  if (all.length === 0) return { why: "no nodes available to schedule pods" };
+  if (typeof volumes === "string")
+    return {
+      why: `0/${all.length} nodes are available: ${volumes}. preemption: ${tally(
+        all.length,
+        all.map(() => NO_HELP),
+      )}`,
+    };
+  const misfits = all.map((place) => misfit(pod, place, all, volumes));
+  const [best] = all.filter((_, index) => misfits[index] === undefined).sort((a, b) => score(pod, b, all) - score(pod, a, all));
+  if (best !== undefined) return { node: best.node.metadata.name! };
+  const why = tally(
+    all.length,
+    misfits.flatMap((one) => one!.reasons),
+  );
+  if (textAt(pod, "spec.preemptionPolicy") === "Never") return { why: `${why} preemption: not eligible due to preemptionPolicy=Never.` };
+  const rooms = all.map((place, index) => (misfits[index]!.crowded ? roomOn(pod, place, all, volumes) : { reasons: [NO_HELP] }));
+  const [victims] = rooms.flatMap((room) => ("victims" in room ? [room.victims] : [])).sort((a, b) => a.length - b.length);
+  if (victims !== undefined) return { why, victims };
+  return {
+    why: `${why} preemption: ${tally(
+      all.length,
+      rooms.flatMap((room) => ("reasons" in room ? room.reasons : [])),
+    )}`,
+  };
+}
+
+/** The fewest and least important pods without which it would fit there. */
+function roomOn(
+  pod: KubeObject,
+  place: Place,
+  all: readonly Place[],
+  volumes: readonly KubeObject[],
+): { readonly victims: readonly KubeObject[] } | { readonly reasons: readonly string[] } {
+  const without = (gone: readonly KubeObject[]): readonly string[] | undefined => {
+    const emptier = { ...place, pods: place.pods.filter((one) => !gone.includes(one)) };
+    return misfit(
+      pod,
+      emptier,
+      all.map((one) => (one === place ? emptier : one)),
+      volumes,
+    )?.reasons;
+  };
+  let victims = place.pods.filter((one) => priorityOf(one) < priorityOf(pod) && !isMirror(one)).sort((a, b) => priorityOf(b) - priorityOf(a));
+  const reasons = victims.length === 0 ? ["No preemption victims found for incoming pod"] : without(victims);
+  if (reasons !== undefined) return { reasons };
+  for (const spared of victims) if (without(victims.filter((one) => one !== spared)) === undefined) victims = victims.filter((one) => one !== spared);
+  return { victims };
+}

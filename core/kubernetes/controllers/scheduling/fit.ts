@@ -1,0 +1,149 @@
+/** Whether a pod fits on a node, and how well (kubernetes pkg/scheduler/framework/plugins, in their order and with their words). Pure. */
+import type { KubeObject } from "../../schema/index.ts";
+import { amountIn, containersOf, podAmount, sum } from "../../server/amounts.ts";
+import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "../../server/kube-object.ts";
+import { matchesLabels, selectorOf } from "../../server/selectors.ts";
+import { taintsOf, tolerationOf } from "../taints.ts";
+
+/** A node with the pods that are on it, or on their way there. */
+export interface Place {
+  readonly node: KubeObject;
+  readonly pods: readonly KubeObject[];
+}
+
+export interface Misfit {
+  readonly reasons: readonly string[];
+  /** it is because of other pods there, which could be sent away */
+  readonly crowded: boolean;
+}
+
+const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
+const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+
+const never = (reason: string): Misfit => ({ reasons: [reason], crowded: false });
+const crowded = (...reasons: string[]): Misfit => ({ reasons, crowded: true });
+
+/** A term of a NodeSelector. */
+function holdsOn(term: unknown, { metadata }: KubeObject): boolean {
+  const holds = (field: string, labels: Readonly<Record<string, string>> = {}): boolean =>
+    listAt(term, field).every((one) => {
+      const [value, bound] = [Number(labels[textAt(one, "key")]), Number(listAt(one, "values")[0])];
+      return { Gt: value > bound, Lt: value < bound }[textAt(one, "operator")] ?? matchesLabels(selectorOf({ matchExpressions: [one] })!, labels);
+    });
+  return holds("matchExpressions", metadata.labels) && holds("matchFields", { "metadata.name": metadata.name! });
+}
+
+function selectsNode(selector: unknown, node: KubeObject): boolean {
+  const terms = listAt(selector, "nodeSelectorTerms");
+  return terms.length === 0 || terms.some((term) => holdsOn(term, node));
+}
+
+function isWanted(pod: KubeObject, node: KubeObject): boolean {
+  const selector = selectorOf({ matchLabels: at(pod, "spec.nodeSelector") })!;
+  return matchesLabels(selector, node.metadata.labels) && selectsNode(at(pod, `spec.affinity.nodeAffinity.${REQUIRED}`), node);
+}
+
+const untolerated = (pod: KubeObject, node: KubeObject, soft: boolean): JsonMap[] =>
+  taintsOf(node).filter((taint) => (taint["effect"] === "PreferNoSchedule") === soft && tolerationOf(pod, taint) === undefined);
+
+/** As far as the node itself goes, whatever else runs there. */
+export function suits(pod: KubeObject, node: KubeObject): boolean {
+  return isWanted(pod, node) && untolerated(pod, node, false).length === 0;
+}
+
+/** Whether a term of a pod's affinity, or of its spread, is about that other pod. */
+function isAbout(term: unknown, owner: KubeObject, other: KubeObject): boolean {
+  const namespaces = listAt(term, "namespaces");
+  const there =
+    at(term, "namespaceSelector") !== undefined || (namespaces.length === 0 ? [owner.metadata.namespace] : namespaces).includes(other.metadata.namespace);
+  const selector = selectorOf(at(term, "labelSelector"));
+  return there && selector !== undefined && matchesLabels(selector, other.metadata.labels);
+}
+
+const domainOf = (term: unknown, node: KubeObject): string | undefined => node.metadata.labels?.[textAt(term, "topologyKey")];
+
+/** How many pods a term is about in the node's domain. */
+function neighbours(term: unknown, pod: KubeObject, node: KubeObject, all: readonly Place[]): number {
+  const domain = domainOf(term, node);
+  if (domain === undefined) return 0;
+  return all.flatMap((place) => (domainOf(term, place.node) === domain ? place.pods : [])).filter((other) => isAbout(term, pod, other)).length;
+}
+
+const hostPorts = (pod: KubeObject): string[] =>
+  containersOf(pod)
+    .flatMap((one) => listAt(one, "ports"))
+    .filter((port) => numberAt(port, "hostPort", 0) > 0)
+    .map((port) => `${textAt(port, "protocol")}/${textAt(port, "hostPort")}`);
+
+function lacks(pod: KubeObject, { node, pods }: Place): string[] {
+  const has = at(node, "status.allocatable");
+  const asked = containersOf(pod).flatMap((one) => Object.keys((at(one, "resources.requests") ?? {}) as JsonMap));
+  const short = [...new Set(asked)].filter((name) => {
+    const own = podAmount(pod, "requests", name).nanos;
+    return own > 0n && own + sum(pods.map((one) => podAmount(one, "requests", name))).nanos > (amountIn(has, name)?.nanos ?? 0n);
+  });
+  return [...(pods.length >= Number(textAt(has, "pods")) ? ["Too many pods"] : []), ...short.map((name) => `Insufficient ${name}`)];
+}
+
+function unevenness(pod: KubeObject, node: KubeObject, all: readonly Place[]): Misfit | undefined {
+  const why = "node(s) didn't match pod topology spread constraints";
+  for (const rule of listAt(pod, "spec.topologySpreadConstraints").filter((one) => textAt(one, "whenUnsatisfiable") === "DoNotSchedule")) {
+    if (domainOf(rule, node) === undefined) return never(`${why} (missing required label)`);
+    const honoursTaints = textAt(rule, "nodeTaintsPolicy") === "Honor";
+    const eligible = all.filter((one) => domainOf(rule, one.node) !== undefined && (honoursTaints ? suits : isWanted)(pod, one.node));
+    const least = Math.min(...eligible.map((one) => neighbours(rule, pod, one.node, eligible)));
+    if (neighbours(rule, pod, node, eligible) + Number(isAbout(rule, pod, pod)) - least > numberAt(rule, "maxSkew", 1)) return crowded(why);
+  }
+  return undefined;
+}
+
+function badCompany(pod: KubeObject, node: KubeObject, all: readonly Place[]): Misfit | undefined {
+  const termsOf = (one: KubeObject, which: string): readonly unknown[] => listAt(one, `spec.affinity.${which}.${REQUIRED}`);
+  // the first of pods that want to be together may go anywhere
+  const isFirst = (term: unknown): boolean =>
+    domainOf(term, node) !== undefined && isAbout(term, pod, pod) && all.every((place) => neighbours(term, pod, place.node, all) === 0);
+  if (!termsOf(pod, "podAffinity").every((term) => neighbours(term, pod, node, all) > 0 || isFirst(term)))
+    return never("node(s) didn't match pod affinity rules");
+  if (termsOf(pod, "podAntiAffinity").some((term) => neighbours(term, pod, node, all) > 0)) return crowded("node(s) didn't match pod anti-affinity rules");
+  const repels = (place: Place, other: KubeObject): boolean =>
+    termsOf(other, "podAntiAffinity").some(
+      (term) => domainOf(term, node) !== undefined && domainOf(term, node) === domainOf(term, place.node) && isAbout(term, other, pod),
+    );
+  return all.some((place) => place.pods.some((other) => repels(place, other)))
+    ? crowded("node(s) didn't satisfy existing pods anti-affinity rules")
+    : undefined;
+}
+
+/** @param volumes those behind the pod's claims @returns undefined where it fits */
+export function misfit(pod: KubeObject, place: Place, all: readonly Place[], volumes: readonly KubeObject[]): Misfit | undefined {
+  const { node, pods } = place;
+  if (at(node, "spec.unschedulable") === true && tolerationOf(pod, { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" }) === undefined)
+    return never("node(s) were unschedulable");
+  const [taint] = untolerated(pod, node, false);
+  if (taint !== undefined) return never(`node(s) had untolerated taint {${textAt(taint, "key")}: ${textAt(taint, "value")}}`);
+  if (!isWanted(pod, node)) return never("node(s) didn't match Pod's node affinity/selector");
+  if (hostPorts(pod).some((port) => pods.flatMap(hostPorts).includes(port))) return crowded("node(s) didn't have free ports for the requested pod ports");
+  const lacking = lacks(pod, place);
+  if (lacking.length > 0) return crowded(...lacking);
+  if (!volumes.every((volume) => selectsNode(at(volume, "spec.nodeAffinity.required"), node))) return never("node(s) had volume node affinity conflict");
+  return unevenness(pod, node, all) ?? badCompany(pod, node, all);
+}
+
+/** Higher is better: what the pod prefers counts most, then to be apart from its like, then an empty node. */
+export function score(pod: KubeObject, { node, pods }: Place, all: readonly Place[]): number {
+  const weigh = (which: string, holds: (one: JsonMap) => boolean): number =>
+    listAt(pod, `spec.affinity.${which}.${PREFERRED}`)
+      .filter(isMap)
+      .filter(holds)
+      .reduce((total, one) => total + numberAt(one, "weight", 0), 0);
+  const near = (one: JsonMap): boolean => neighbours(one["podAffinityTerm"], pod, node, all) > 0;
+  const wishes =
+    weigh("nodeAffinity", (one) => holdsOn(one["preference"], node)) +
+    weigh("podAffinity", near) -
+    weigh("podAntiAffinity", near) -
+    100 * untolerated(pod, node, true).length;
+  const owner = pod.metadata.ownerReferences?.[0]?.uid;
+  const spread = listAt(pod, "spec.topologySpreadConstraints").reduce<number>((total, rule) => total + neighbours(rule, pod, node, all), 0);
+  const alike = spread + pods.filter((other) => owner !== undefined && other.metadata.ownerReferences?.[0]?.uid === owner).length;
+  return wishes * 1_000_000 - alike * 1000 - pods.length;
+}

@@ -1,0 +1,32 @@
+/** Ways to run containers. Notation: define.ts. */
+import { type Api, resourcesOf } from "./api.ts";
+import { define } from "./define.ts";
+
+const node = define(
+  "node",
+  `
+message Overhead
+1 podFixed map[Quantity]
+
+message RuntimeClass ; Names a container runtime that pods can ask for.
+1 metadata meta.ObjectMeta ! ; Name, labels, versions and owners of the object.
+2 handler string ! required ; Its name in the configuration of the nodes' runtime.
+3 overhead node.Overhead * ; What a pod costs beside its containers.
+4 scheduling node.Scheduling * ; Which nodes have it.
+
+message Scheduling
+1 nodeSelector map[string] atomic
+2 tolerations []core.Toleration
+`,
+);
+
+export const apis: readonly Api[] = [
+  {
+    group: "node.k8s.io",
+    version: "v1",
+    package: "node",
+    at: 19,
+    messages: node,
+    resources: resourcesOf("node.k8s.io", "v1", { RuntimeClass: { cluster: true } }),
+  },
+];

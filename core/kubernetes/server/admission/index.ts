@@ -1,0 +1,151 @@
+/**
+ * What depends on other objects when one is written (kubernetes plugin/pkg/admission). First plugins may change the object, then the
+ * rules of its kind are looked at, then plugins may refuse it.
+ */
+import { subjectOf } from "../../../ground/tls/requests.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { containersOf } from "../amounts.ts";
+import { ApiError, forbidden, invalid, notFound } from "../api-error.ts";
+import { at, isMap, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { isEvent, typeName } from "../served-type.ts";
+import { requestIn, SIGNING_REQUESTS } from "../signing-requests.ts";
+import { isMirror, part, qosClass } from "../strategies.ts";
+import type { Admission } from "../writes.ts";
+import { brokenRules } from "./cel.ts";
+import { checkLimits, giveLimits } from "./limit-range.ts";
+import { type AccountWays, giveAccount } from "./pod-account.ts";
+import { givePriority } from "./pod-priority.ts";
+import { checkSecurity } from "./pod-security.ts";
+import { chargeQuotas } from "./quota.ts";
+import { type AddressWays, ServiceAddresses } from "./service-addresses.ts";
+import { askWebhooks, type WebhookWays } from "./webhooks.ts";
+import type { Write } from "./write.ts";
+
+export interface AdmissionWays extends AccountWays, AddressWays, WebhookWays {
+  /** --enable-admission-plugins and --disable-admission-plugins */
+  readonly plugins: ReadonlySet<string>;
+  /** A plugin has changed the object, for whoever follows the request. */
+  changed(plugin: string): void;
+}
+
+const NAMESPACES = { group: "", plural: "namespaces", kind: "Namespace" };
+/** Those that cannot be deleted (NamespaceLifecycle). */
+export const IMMORTAL: readonly string[] = ["default", "kube-system", "kube-public"];
+/** The plugins that can be switched here: those that are on unless somebody says otherwise, and the others. */
+export const USUAL_PLUGINS: readonly string[] = [
+  "LimitRanger",
+  "ServiceAccount",
+  "Priority",
+  "RuntimeClass",
+  "PodSecurity",
+  "CertificateSubjectRestriction",
+  "MutatingAdmissionWebhook",
+  "ValidatingAdmissionWebhook",
+  "ResourceQuota",
+];
+export const FURTHER_PLUGINS: readonly string[] = ["AlwaysPullImages", "AlwaysDeny"];
+
+export class StandardAdmission implements Admission {
+  private readonly addresses: ServiceAddresses;
+
+  constructor(private readonly ways: AdmissionWays) {
+    this.addresses = new ServiceAddresses(ways);
+  }
+
+  async mutate(write: Write): Promise<void> {
+    const { type, object, operation, context } = write;
+    const { ways } = this;
+    if (ways.plugins.has("AlwaysDeny")) throw forbidden(type, object.metadata.name ?? "", "admission control is denying all modifications");
+    if (operation === "CREATE" && type.namespaced) await this.checkNamespace(write);
+    if (operation === "CREATE" && typeName(type) === "pods") await this.fillPod(write);
+    if (operation === "CREATE" && typeName(type) === SIGNING_REQUESTS) {
+      const { username: _, uid: __, groups: ___, extra: ____, ...asked } = part(object, "spec");
+      object["spec"] = {
+        ...asked,
+        username: context.user?.name,
+        groups: context.user?.groups,
+        ...(context.user?.uid !== undefined && { uid: context.user.uid }),
+      };
+    }
+    if (ways.plugins.has("MutatingAdmissionWebhook")) for (const name of await askWebhooks("mutating", write, ways)) ways.changed(`webhook ${name}`);
+    if (operation !== "DELETE" && typeName(type) === "services") await this.addresses.give(write);
+  }
+
+  async validate(write: Write): Promise<void> {
+    const { type, object, old, operation, subresource, context } = write;
+    const { ways } = this;
+    const { name = "", namespace = "" } = object.metadata;
+    const isNew = operation === "CREATE";
+    if (type.custom && operation !== "DELETE") {
+      const causes = await brokenRules(at(type.schema, "openapi"), object, old, (text) => context.warn(text));
+      if (causes.length > 0) throw invalid(type, name, causes);
+    }
+    if (isNew && typeName(type) === SIGNING_REQUESTS) this.checkRequest(write);
+    if (isNew && ways.plugins.has("LimitRanger") && ["pods", "persistentvolumeclaims"].includes(typeName(type)) && !isMirror(object))
+      checkLimits(write, await ways.list("", "limitranges", namespace));
+    const makesPods =
+      object.kind === "Pod" ? isNew : operation !== "DELETE" && subresource === "" && isMap(at(object, "spec.template") ?? at(object, "spec.jobTemplate"));
+    if (makesPods && type.namespaced && ways.plugins.has("PodSecurity")) checkSecurity(write, await ways.find("", "namespaces", "", namespace));
+    if (ways.plugins.has("ValidatingAdmissionWebhook")) await askWebhooks("validating", write, ways);
+    if (isNew && type.namespaced && !isEvent(type) && ways.plugins.has("ResourceQuota")) await chargeQuotas(write, ways);
+  }
+
+  private async fillPod({ type, object: pod }: Write): Promise<void> {
+    const { ways } = this;
+    const plugins: Readonly<Record<string, () => unknown>> = {
+      LimitRanger: async () => isMirror(pod) || giveLimits(pod, await ways.list("", "limitranges", pod.metadata.namespace!)),
+      AlwaysPullImages: () => containersOf(pod).map((container) => (container["imagePullPolicy"] = "Always")),
+      Priority: () => givePriority(type, pod, { priorityClasses: () => ways.cached("scheduling.k8s.io", "priorityclasses") }),
+      ServiceAccount: () => giveAccount(type, pod, ways),
+      RuntimeClass: async () => {
+        const name = textAt(pod, "spec.runtimeClassName");
+        if (name === "") return;
+        const found = await ways.find("node.k8s.io", "runtimeclasses", "", name);
+        if (found === undefined) throw forbidden(type, pod.metadata.name ?? "", `pod rejected: RuntimeClass ${JSON.stringify(name)} not found`);
+        giveRuntime(part(pod, "spec"), found);
+      },
+    };
+    for (const [name, fill] of Object.entries(plugins)) {
+      if (!ways.plugins.has(name)) continue;
+      const before = JSON.stringify(pod);
+      await fill();
+      if (JSON.stringify(pod) !== before) ways.changed(name);
+    }
+    part(pod, "status")["qosClass"] = qosClass(pod);
+  }
+
+  private checkRequest({ type, object }: Write): void {
+    const name = object.metadata.name ?? "";
+    let groups: readonly string[];
+    try {
+      groups = subjectOf(requestIn(object).subject).organizations;
+    } catch (error) {
+      throw forbidden(type, name, `failed to parse CSR: ${(error as Error).message}`);
+    }
+    if (
+      this.ways.plugins.has("CertificateSubjectRestriction") &&
+      textAt(object, "spec.signerName") === "kubernetes.io/kube-apiserver-client" &&
+      groups.includes("system:masters")
+    )
+      throw forbidden(type, name, "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed");
+  }
+
+  private async checkNamespace({ type, object }: Write): Promise<void> {
+    const name = object.metadata.namespace ?? "";
+    const found = await this.ways.find("", "namespaces", "", name);
+    if (found === undefined) throw notFound(NAMESPACES, name);
+    if (found.metadata.deletionTimestamp === undefined) return;
+    const refusal = forbidden(type, object.metadata.name ?? "", `unable to create new content in namespace ${name} because it is being terminated`);
+    throw new ApiError(refusal.code, refusal.reason, refusal.message, {
+      ...refusal.details,
+      causes: [{ reason: "NamespaceTerminating", message: `namespace ${name} is being terminated`, field: "metadata.namespace" }],
+    });
+  }
+}
+
+function giveRuntime(spec: JsonMap, runtime: KubeObject): void {
+  const [overhead, selector] = [at(runtime, "overhead.podFixed"), at(runtime, "scheduling.nodeSelector")];
+  if (overhead !== undefined) spec["overhead"] = overhead;
+  if (isMap(selector)) Object.assign(part(spec, "nodeSelector"), selector);
+  spec["tolerations"] = [...listAt(spec, "tolerations"), ...listAt(runtime, "scheduling.tolerations")];
+}

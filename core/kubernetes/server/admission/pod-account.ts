@@ -1,0 +1,62 @@
+/**
+ * A pod's service account: it has to be there, and its token is mounted into every container (admission plugin ServiceAccount). A namespace
+ * gets its account "default" a moment after it was made, so that one is waited for.
+ */
+import type { KubeObject } from "../../schema/index.ts";
+import { forbidden } from "../api-error.ts";
+import { at, isMap, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import type { ServedType } from "../served-type.ts";
+import { isMirror, part } from "../strategies.ts";
+
+export interface AccountWays {
+  serviceAccount(namespace: string, name: string): Promise<KubeObject | undefined>;
+  pause(ms: number): Promise<void>;
+  /** five characters of a generated name */
+  newSuffix(): string;
+}
+
+const VOLUME = "kube-api-access-";
+const PLACE = "/var/run/secrets/kubernetes.io/serviceaccount";
+/** An hour, and what a kubelet may be late with a new one, s. */
+const TOKEN_S = 3607;
+const LOOKS = 10;
+const BETWEEN_MS = 150;
+
+/** What a container finds in that place: its token, the authority of the API server, its namespace. */
+const SOURCES = [
+  { serviceAccountToken: { expirationSeconds: TOKEN_S, path: "token" } },
+  { configMap: { name: "kube-root-ca.crt", items: [{ key: "ca.crt", path: "ca.crt" }] } },
+  { downwardAPI: { items: [{ path: "namespace", fieldRef: { apiVersion: "v1", fieldPath: "metadata.namespace" } }] } },
+];
+
+async function accountOf(namespace: string, name: string, ways: AccountWays): Promise<KubeObject | undefined> {
+  for (let look = 1; ; look++) {
+    const found = await ways.serviceAccount(namespace, name);
+    if (found !== undefined || name !== "default" || look === LOOKS) return found;
+    await ways.pause(BETWEEN_MS);
+  }
+}
+
+/** @throws ApiError 403 where there is no such account */
+export async function giveAccount(type: ServedType, pod: KubeObject, ways: AccountWays): Promise<void> {
+  if (isMirror(pod)) return;
+  const { namespace = "", name = "" } = pod.metadata;
+  const spec = part(pod, "spec");
+  const wanted = textAt(spec, "serviceAccountName");
+  const account = await accountOf(namespace, wanted, ways);
+  if (account === undefined) throw forbidden(type, name, `error looking up service account ${namespace}/${wanted}: serviceaccount "${wanted}" not found`);
+  const secrets = listAt(account, "imagePullSecrets");
+  if (secrets.length > 0 && listAt(spec, "imagePullSecrets").length === 0) spec["imagePullSecrets"] = structuredClone(secrets);
+  if ((spec["automountServiceAccountToken"] ?? account["automountServiceAccountToken"]) !== false) mountToken(spec, ways);
+}
+
+function mountToken(spec: JsonMap, ways: AccountWays): void {
+  const containers = [...listAt(spec, "initContainers"), ...listAt(spec, "containers")].filter(isMap);
+  const without = containers.filter((container) => !listAt(container, "volumeMounts").some((mount) => at(mount, "mountPath") === PLACE));
+  if (without.length === 0) return;
+  const volumes = listAt(spec, "volumes");
+  const there = volumes.map((volume) => textAt(volume, "name")).find((name) => name.startsWith(VOLUME));
+  const name = there ?? `${VOLUME}${ways.newSuffix()}`;
+  for (const container of without) container["volumeMounts"] = [...listAt(container, "volumeMounts"), { name, readOnly: true, mountPath: PLACE }];
+  if (there === undefined) spec["volumes"] = [...volumes, { name, projected: { sources: structuredClone(SOURCES), defaultMode: 0o644 } }];
+}

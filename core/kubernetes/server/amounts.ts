@@ -1,0 +1,30 @@
+/** Amounts of CPU, memory and the like, as scheduler and admission add them up. Pure. */
+import { type KubeObject, parseQuantity, printQuantity, type Quantity } from "../schema/index.ts";
+import { at, isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
+
+export const NOTHING: Quantity = { nanos: 0n, format: "decimal" };
+
+/** @returns undefined where nothing is said of it */
+export function amountIn(amounts: unknown, name: string): Quantity | undefined {
+  return isMap(amounts) && amounts[name] !== undefined ? parseQuantity(String(amounts[name])) : undefined;
+}
+
+export const counted = (count: number): Quantity => ({ nanos: BigInt(count) * 1_000_000_000n, format: "decimal" });
+
+/** In the format of the first that is something. */
+export function sum(amounts: readonly (Quantity | undefined)[]): Quantity {
+  return amounts.reduce<Quantity>((all, one = NOTHING) => ({ nanos: all.nanos + one.nanos, format: all.nanos === 0n ? one.format : all.format }), NOTHING);
+}
+
+export const amountText = (amount: Quantity | undefined): string => printQuantity(amount ?? NOTHING);
+
+export const containersOf = (pod: unknown): JsonMap[] => [...listAt(pod, "spec.initContainers"), ...listAt(pod, "spec.containers")].filter(isMap);
+
+/** What a pod needs at its most: its containers together, or the greediest of those that run before them. */
+export function podAmount(pod: KubeObject, which: "requests" | "limits", name: string): Quantity {
+  const of = (container: unknown): Quantity => amountIn(at(container, `resources.${which}`), name) ?? NOTHING;
+  const first = listAt(pod, "spec.initContainers");
+  const together = sum([...listAt(pod, "spec.containers"), ...first.filter((one) => textAt(one, "restartPolicy") === "Always")].map(of));
+  const most = first.map(of).reduce((a, b) => (b.nanos > a.nanos ? b : a), together);
+  return sum([most, amountIn(at(pod, "spec.overhead"), name)]);
+}

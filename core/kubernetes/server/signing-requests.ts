@@ -1,0 +1,26 @@
+/** CertificateSigningRequests as the server keeps them (kubernetes pkg/registry/certificates): who asked is its to say, and what was asked stays. */
+import { requestOfPem } from "../../ground/tls/requests.ts";
+import type { ReadRequest } from "../../ground/tls/signed.ts";
+import type { KubeObject } from "../schema/index.ts";
+import { isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
+
+export const SIGNING_REQUESTS = "certificatesigningrequests.certificates.k8s.io";
+
+/** @throws Error where there is none */
+export function requestIn(object: KubeObject): ReadRequest {
+  return requestOfPem(Buffer.from(textAt(object, "spec.request"), "base64").toString());
+}
+
+/** The path `approval` changes the conditions and no more; `status` all but what was decided there. */
+export function keepDecisions(object: KubeObject, old: KubeObject, subresource: string, now: string): void {
+  const isDecision = ({ type }: JsonMap): boolean => type === "Approved" || type === "Denied";
+  const [sent, kept] = [object, old].map((one) => listAt(one, "status.conditions").filter(isMap)) as [JsonMap[], JsonMap[]];
+  object["spec"] = old["spec"];
+  if (subresource === "") return;
+  const conditions = (subresource === "approval" ? sent : [...kept.filter(isDecision), ...sent.filter((one) => !isDecision(one))]).map((one) => ({
+    ...one,
+    lastUpdateTime: one["lastUpdateTime"] ?? now,
+    lastTransitionTime: one["lastTransitionTime"] ?? now,
+  }));
+  object["status"] = { ...((subresource === "approval" ? old : object)["status"] as JsonMap), ...(conditions.length > 0 && { conditions }) };
+}

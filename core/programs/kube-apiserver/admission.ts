@@ -1,0 +1,62 @@
+/** Which admission plugins are on, and how a webhook is called. */
+import { once } from "node:events";
+import type { IncomingMessage } from "node:http";
+import { request } from "node:https";
+import { isIP } from "node:net";
+import { json } from "node:stream/consumers";
+import { checkServerIdentity } from "node:tls";
+import type { AddressBook } from "../../ground/platform/address-book.ts";
+import { dialWords } from "../../ground/tls/dial-words.ts";
+import { type AdmissionWays, FURTHER_PLUGINS, USUAL_PLUGINS } from "../../kubernetes/server/admission/index.ts";
+import { FlagError, type FlagValues } from "./flags.ts";
+
+/** Their work is done here whatever is said. */
+const FIXED = "DefaultStorageClass DefaultTolerationSeconds NamespaceLifecycle NodeRestriction StorageObjectInUseProtection TaintNodesByCondition".split(" ");
+/** Kubernetes has them, and here they do nothing. */
+const IDLE = (
+  "AlwaysAdmit CertificateApproval CertificateSigning ClusterTrustBundleAttest DefaultIngressClass DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration " +
+  "ImagePolicyWebhook LimitPodHardAntiAffinityTopology MutatingAdmissionPolicy NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement " +
+  "PersistentVolumeClaimResize PodNodeSelector PodTolerationRestriction ValidatingAdmissionPolicy"
+).split(" ");
+
+/** @throws FlagError */
+export function pluginsOf(flags: FlagValues): { readonly on: ReadonlySet<string>; readonly unheeded: readonly string[] } {
+  const on = new Set(USUAL_PLUGINS);
+  const unheeded: string[] = [];
+  for (const flag of ["enable-admission-plugins", "disable-admission-plugins"] as const) {
+    const enables = flag.startsWith("enable");
+    for (const name of flags[flag]
+      .split(",")
+      .map((one) => one.trim())
+      .filter(Boolean)) {
+      if (![...USUAL_PLUGINS, ...FURTHER_PLUGINS, ...FIXED, ...IDLE].includes(name)) throw new FlagError(`${flag} plugin ${JSON.stringify(name)} is unknown`);
+      if ((enables ? IDLE : FIXED).includes(name)) unheeded.push(`--${flag}=${name} is accepted and does nothing here`);
+      if (enables) on.add(name);
+      else on.delete(name);
+    }
+  }
+  return { on, unheeded };
+}
+
+export function webhookCaller(book: AddressBook): AdmissionWays["post"] {
+  return async (url, ca, body, timeoutMs) => {
+    const { hostname, host, port, pathname, search } = new URL(url);
+    const signal = AbortSignal.timeout(timeoutMs);
+    try {
+      const sent = request({
+        ...book.resolve({ host: hostname, port: Number(port || 443) }),
+        method: "POST",
+        path: pathname + search,
+        headers: { host, "content-type": "application/json" },
+        servername: isIP(hostname) === 0 ? hostname : "",
+        checkServerIdentity: (_, certificate) => checkServerIdentity(hostname, certificate),
+        ...(ca !== "" && { ca }),
+        signal,
+      });
+      const [response] = (await once(sent.end(JSON.stringify(body)), "response")) as [IncomingMessage];
+      return await json(response);
+    } catch (error) {
+      throw new Error(signal.aborted ? "context deadline exceeded" : dialWords(error as Error, host), { cause: error });
+    }
+  };
+}

@@ -1,0 +1,25 @@
+/** An API server that has never reached its etcd says whom it dials, and gives up: a wrong --etcd-servers is not to look like a slow start. */
+import type { Client } from "../../etcd/client/index.ts";
+import { StatusError } from "../../ground/proto/errors.ts";
+import { MaintenanceService } from "../../ground/proto/gen/etcdserverpb.ts";
+import type { Log } from "./log.ts";
+
+const TRIES = 4;
+const TRY_MS = 5000;
+/** gRPC's DeadlineExceeded and Unavailable */
+const UNANSWERED: readonly number[] = [4, 14];
+
+export async function reachEtcd(client: Client, servers: readonly string[], log: Log, signal: AbortSignal): Promise<boolean> {
+  for (let tries = 0; tries < TRIES && !signal.aborted; tries++) {
+    try {
+      await client.call(MaintenanceService.Status, {}, { timeoutMs: TRY_MS, signal });
+      return true;
+    } catch (error) {
+      if (!(error instanceof StatusError)) throw error;
+      if (signal.aborted || !UNANSWERED.includes(error.code)) return true;
+      const addresses = servers.map((url) => `{Addr: ${JSON.stringify(url.replace(/^\w+:\/\//, ""))}}`).join(", ");
+      log(`[core] grpc: addrConn.createTransport failed to connect to ${addresses}. Err: ${error.message}`, "W");
+    }
+  }
+  return false;
+}

@@ -1,0 +1,70 @@
+/** What a cluster keeps of how it was made, for nodes that join and for upgrades; and what is written on a node. */
+import { type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { yamlText } from "../../kubectl/output/yaml.ts";
+import { API_VERSION, type ClusterConfiguration, CONTROL_PLANE, durationMs, NODE_TOKEN_GROUP, type NodeConfiguration } from "../configuration.ts";
+import { KubeadmError, type Machine } from "../machine.ts";
+import { clusterOf, readDocuments } from "../read-configuration.ts";
+import { type Api, groups, objectOf, readers, SYSTEM } from "./api.ts";
+
+const NODES = "system:nodes";
+
+export const clusterText = (cluster: ClusterConfiguration): string => yamlText({ ...cluster, apiVersion: API_VERSION, kind: "ClusterConfiguration" });
+
+export async function uploadCluster(machine: Machine, api: Api, cluster: ClusterConfiguration): Promise<void> {
+  machine.say('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
+  const map = objectOf("ConfigMap", SYSTEM, "kubeadm-config", { data: { ClusterConfiguration: clusterText(cluster) } });
+  await api.put(map, ...readers("kubeadm:nodes-kubeadm-config", map, groups(NODE_TOKEN_GROUP, NODES)));
+}
+
+export async function uploadKubelet(machine: Machine, api: Api, kubelet: string): Promise<void> {
+  machine.say('[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster');
+  const map = objectOf("ConfigMap", SYSTEM, "kubelet-config", { data: { kubelet } });
+  await api.put(map, ...readers("kubeadm:kubelet-config", map, groups(NODES, NODE_TOKEN_GROUP)));
+}
+
+async function mapValue(api: Api, name: string, key: string): Promise<string> {
+  const map = await api.get("ConfigMap", SYSTEM, name);
+  if (map === undefined) throw new KubeadmError(`failed to get config map: configmaps "${name}" not found`);
+  return textAt(map, `data.${key}`);
+}
+
+/** @param who stands before what is said, such as "preflight" */
+export async function downloadCluster(machine: Machine, api: Api, who: string): Promise<ClusterConfiguration> {
+  machine.say(`[${who}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
+  machine.say(`[${who}] Use 'kubeadm init phase upload-config --config your-config.yaml' to re-upload it.`);
+  return clusterOf(
+    readDocuments(await mapValue(api, "kubeadm-config", "ClusterConfiguration"), (line) => machine.warn(line))["ClusterConfiguration"],
+    machine.version,
+  );
+}
+
+export const downloadKubelet = (api: Api): Promise<string> => mapValue(api, "kubelet-config", "kubelet");
+
+/** Waits until its kubelet has registered it. */
+async function patchNode(machine: Machine, api: Api, node: NodeConfiguration, make: (found: unknown) => JsonMap): Promise<void> {
+  await machine.until(durationMs(node.timeouts.kubernetesAPICall), async () => {
+    const found = machine.isDry ? undefined : await api.get("Node", "", node.name);
+    if (found === undefined && !machine.isDry) throw new KubeadmError(`nodes "${node.name}" not found`);
+    const patch = make(found);
+    await api.patch(
+      objectOf("Node", "", node.name, { ...patch, metadata: { ...(patch["metadata"] as JsonMap), resourceVersion: found?.metadata.resourceVersion } }),
+    );
+  });
+}
+
+export function noteSocket(machine: Machine, api: Api, node: NodeConfiguration): Promise<void> {
+  return patchNode(machine, api, node, () => ({ metadata: { annotations: { "kubeadm.alpha.kubernetes.io/cri-socket": node.criSocket } } }));
+}
+
+export function markControlPlane(machine: Machine, api: Api, node: NodeConfiguration): Promise<void> {
+  const labels = { [CONTROL_PLANE]: "", "node.kubernetes.io/exclude-from-external-load-balancers": "" };
+  const taints = node.taints ?? [{ key: CONTROL_PLANE, effect: "NoSchedule" }];
+  const words = (taint: unknown): string => `${textAt(taint, "key")}${textAt(taint, "value").replace(/^(?=.)/, "=")}:${textAt(taint, "effect")}`;
+  const marking = `[mark-control-plane] Marking the node ${node.name} as control-plane by adding the`;
+  machine.say(`${marking} labels: [${Object.keys(labels).join(" ")}]`);
+  if (taints.length > 0) machine.say(`${marking} taints [${taints.map(words).join(" ")}]`);
+  return patchNode(machine, api, node, (found) => ({
+    metadata: { labels },
+    spec: { taints: [...taints, ...listAt(found, "spec.taints").filter((one) => !taints.some((other) => words(other) === words(one)))] },
+  }));
+}

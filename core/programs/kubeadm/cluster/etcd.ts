@@ -1,0 +1,123 @@
+/** kubeadm's dealings with etcd: whether it is healthy, a new member by way of a learner, and one less. */
+import { Client, connectPatiently } from "../../../etcd/client/index.ts";
+import { StatusError } from "../../../ground/proto/errors.ts";
+import { ClusterService, MaintenanceService, type Member } from "../../../ground/proto/gen/etcdserverpb.ts";
+import { TlsDialer } from "../../../ground/tls/tls-dial.ts";
+import { noTls } from "../../../ground/tls/tls-info.ts";
+import { type ClusterConfiguration, durationMs, type Plan } from "../configuration.ts";
+import { manifestOf, manifestPath } from "../files/manifests.ts";
+import { KubeadmError, type Machine, wrapped } from "../machine.ts";
+import { type Api, SYSTEM } from "./api.ts";
+
+const ADVERTISED = "kubeadm.kubernetes.io/etcd.advertise-client-urls";
+const CALL_MS = 5000;
+const DEADLINE_EXCEEDED = 4;
+
+async function ask<T>(
+  machine: Machine,
+  { certificatesDir, etcd }: ClusterConfiguration,
+  urls: readonly string[],
+  work: (client: Client) => Promise<T>,
+): Promise<T> {
+  const { io } = machine;
+  const pki = `${certificatesDir}/etcd`;
+  const { caFile, certFile, keyFile } = etcd.external ?? {
+    caFile: `${pki}/ca.crt`,
+    certFile: `${pki}/healthcheck-client.crt`,
+    keyFile: `${pki}/healthcheck-client.key`,
+  };
+  const real = (path: string | undefined): string => (path === undefined ? "" : io.path(machine.placed(path)));
+  const tls =
+    caFile === undefined ? {} : { tls: new TlsDialer({ ...noTls, trustedCaFile: real(caFile), certFile: real(certFile), keyFile: real(keyFile) }, ["h2"]) };
+  const channel = connectPatiently(urls, { addressBook: io.addressBook, dialTimeoutMs: CALL_MS, ...tls });
+  try {
+    return await work(new Client(channel));
+  } catch (error) {
+    throw error instanceof StatusError && error.code === DEADLINE_EXCEEDED ? new KubeadmError("context deadline exceeded", { cause: error }) : error;
+  } finally {
+    channel.close();
+  }
+}
+
+const within = ({ io }: Machine): { timeoutMs: number; signal: AbortSignal } => ({ timeoutMs: CALL_MS, signal: io.signal });
+
+/** @throws where the member at that URL does not answer */
+export async function reach(machine: Machine, cluster: ClusterConfiguration, url: string): Promise<void> {
+  await ask(machine, cluster, [url], (client) => client.call(MaintenanceService.Status, {}, within(machine)));
+}
+
+/** The members on the control planes. */
+export class StackedEtcd {
+  private constructor(
+    private readonly machine: Machine,
+    private readonly plan: Plan,
+    private readonly urls: readonly string[],
+  ) {}
+
+  /** By what their pods say of themselves. */
+  static async find(machine: Machine, api: Api, plan: Plan): Promise<StackedEtcd> {
+    const urls = await machine.until(durationMs(plan.node.timeouts.kubernetesAPICall), async () => {
+      const pods = await api.list("Pod", SYSTEM, "labelSelector=component%3Detcd,tier%3Dcontrol-plane");
+      if (pods.length === 0) throw new KubeadmError("could not retrieve the list of etcd endpoints");
+      return pods.flatMap(({ metadata }) => metadata.annotations?.[ADVERTISED] ?? []);
+    });
+    return new StackedEtcd(machine, plan, urls);
+  }
+
+  /** Every one has to answer: a dead one is to be removed before another joins. */
+  async check(): Promise<void> {
+    for (const url of (await this.members()).flatMap((one) => (one.isLearner ? [] : one.clientURLs)))
+      await wrapped(`etcd cluster is not healthy: failed to dial endpoint ${url} with maintenance client`, reach(this.machine, this.plan.cluster, url));
+  }
+
+  async join(): Promise<void> {
+    const { machine, plan } = this;
+    const patience = durationMs(plan.node.timeouts.etcdAPICall);
+    const members = await machine.until(patience, async () => {
+      const known = await this.members();
+      if (known.some((one) => this.isOwn(one))) return known;
+      return (await this.ask((client) => client.call(ClusterService.MemberAdd, { peerURLs: [this.peerUrl], isLearner: true }, within(machine)))).members;
+    });
+    machine.say("[etcd] Announced new etcd member joining to the existing etcd cluster");
+    machine.say('[etcd] Creating static Pod manifest for "etcd"');
+    machine.makeFolder(plan.cluster.etcd.local!.dataDir, 0o700);
+    const named = members.map((one) => `${this.isOwn(one) ? plan.node.name : one.name || one.ID.toString(16)}=${one.peerURLs[0]!}`);
+    machine.write(manifestPath("etcd"), manifestOf("etcd", plan, named), 0o600);
+    await machine.until(patience, async () => {
+      const own = (await this.members()).find((one) => this.isOwn(one));
+      if (own?.isLearner === true) await this.ask((client) => client.call(ClusterService.MemberPromote, { ID: own.ID }, within(machine)));
+    });
+    machine.say("[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s");
+    await machine.until(patience, () => this.check());
+  }
+
+  /** The last one stays: it ends with its data. */
+  async leave(): Promise<void> {
+    await this.machine.until(durationMs(this.plan.node.timeouts.etcdAPICall), async () => {
+      const members = await this.members();
+      const own = members.find((one) => this.isOwn(one));
+      if (own !== undefined && members.length > 1) await this.ask((client) => client.call(ClusterService.MemberRemove, { ID: own.ID }, within(this.machine)));
+    });
+  }
+
+  private get peerUrl(): string {
+    return `https://${this.plan.node.address}:2380`;
+  }
+
+  private isOwn({ peerURLs }: Member): boolean {
+    const { addressBook } = this.machine.io;
+    // a lab may have had other addresses when the member joined
+    const place = (url: string): string => JSON.stringify(addressBook.resolve({ host: new URL(url).hostname, port: Number(new URL(url).port) }));
+    return peerURLs.some((url) => place(url) === place(this.peerUrl));
+  }
+
+  private async members(): Promise<readonly Member[]> {
+    return (await this.ask((client) => client.memberList({ linearizable: true }, within(this.machine)))).members;
+  }
+
+  /** Of the others, where there are some: its own may be a learner, or on its way out. */
+  private ask<T>(work: (client: Client) => Promise<T>): Promise<T> {
+    const others = this.urls.filter((url) => url !== `https://${this.plan.node.address}:2379`);
+    return ask(this.machine, this.plan.cluster, others.length > 0 ? others : this.urls, work);
+  }
+}

@@ -1,0 +1,119 @@
+/** `kubeadm certs`: when the certificates of a control plane end, and new ones; `kubeadm kubeconfig`: one for a user. */
+import type { Command } from "../../cobra/command.ts";
+import type { FlagSet } from "../../cobra/flags.ts";
+import { Api } from "../cluster/api.ts";
+import { downloadCluster } from "../cluster/configuration.ts";
+import { newCertificateKey } from "../cluster/shared-certificates.ts";
+import { type ClusterConfiguration, clusterServer, DEFAULT_CLUSTER } from "../configuration.ts";
+import { CERTIFICATES, kubeconfigFor } from "../files/certificates.ts";
+import { certificateOf, type Held, heldBy, renew } from "../files/renewal.ts";
+import { isFailure, KubeadmError, type Machine, wrapped } from "../machine.ts";
+import { documentsOf, given, nodeOf, planOf } from "../read-configuration.ts";
+import { columns, dateText, residual } from "./columns.ts";
+import { CONFIG, flag, KUBECONFIG, plain } from "./phases.ts";
+
+const FLAGS = [CONFIG, KUBECONFIG, flag.string("cert-dir", "where certificates are kept", { default: DEFAULT_CLUSTER.certificatesDir })];
+
+/** Certificates that have ended are what this is for: the cluster may well not answer. */
+async function clusterFor(machine: Machine, flags: FlagSet, who: string, quietly = false): Promise<ClusterConfiguration> {
+  const said = planOf(machine, flags, documentsOf(machine, flags)).cluster;
+  if (flags.changed("config")) return said;
+  const speaker = quietly ? (Object.create(machine, { say: { value: () => undefined } }) as Machine) : machine;
+  const found = await Api.with(machine, flags.string("kubeconfig"), 0, (api) => downloadCluster(speaker, api, who)).catch((error: unknown) => {
+    if (!isFailure(error)) throw error;
+    speaker.say(`[${who}] Error reading configuration from the Cluster. Falling back to default configuration`);
+    return said;
+  });
+  speaker.say("");
+  return { ...found, certificatesDir: given(flags, "cert-dir") ?? found.certificatesDir };
+}
+
+async function checkExpiration(machine: Machine, flags: FlagSet): Promise<void> {
+  const isJson = flags.string("output") === "json";
+  const cluster = await clusterFor(machine, flags, "check-expiration", isJson);
+  const now = Date.now();
+  const rows = heldBy(cluster).map((held) => {
+    const validTo = certificateOf(machine, held)?.validTo;
+    const signer = CERTIFICATES.find(({ name }) => name === (held.authority || held.name))!;
+    return { ...held, end: validTo === undefined ? undefined : Date.parse(validTo), external: !machine.has(`${cluster.certificatesDir}/${signer.file}.key`) };
+  });
+  const [leaves, authorities] = [rows.filter(({ authority }) => authority !== ""), rows.filter(({ authority }) => authority === "")];
+  if (isJson) {
+    const shown = ({ name, authority, end, external }: (typeof rows)[number]): object => ({
+      name,
+      expirationDate: end === undefined ? null : new Date(end).toISOString(),
+      residualTime: end === undefined ? 0 : Math.trunc((end - now) / 1000),
+      externallyManaged: external,
+      ...(end === undefined && { missing: true }),
+      ...(authority !== "" && { caName: authority }),
+    });
+    const all = {
+      kind: "CertificateExpirationInfo",
+      apiVersion: "output.kubeadm.k8s.io/v1alpha3",
+      certificates: leaves.map(shown),
+      certificateAuthorities: authorities.map(shown),
+    };
+    return machine.say(JSON.stringify(all, null, 2));
+  }
+  const cells = ({ name, authority, end, external }: (typeof rows)[number]): string[] => {
+    const issuer = authority === "" ? [] : [authority];
+    return end === undefined
+      ? [`!MISSING! ${name}`, "", "", ...issuer.map(() => ""), ""]
+      : [name, dateText(end), residual(end - now), ...issuer, (external ? "yes" : "no").padEnd(8)];
+  };
+  machine.say(columns([["CERTIFICATE", "EXPIRES", "RESIDUAL TIME", "CERTIFICATE AUTHORITY", "EXTERNALLY MANAGED"], ...leaves.map(cells)]));
+  machine.io.stdout.write(columns([["CERTIFICATE AUTHORITY", "EXPIRES", "RESIDUAL TIME", "EXTERNALLY MANAGED"], ...authorities.map(cells)]));
+}
+
+const renewable = (cluster: ClusterConfiguration): Held[] => heldBy(cluster).filter(({ authority }) => authority !== "");
+
+function renewal(name: string, short: string): Command {
+  return plain(name, short, FLAGS, async (machine, flags) => {
+    const cluster = await clusterFor(machine, flags, "renew");
+    for (const held of renewable(cluster).filter((one) => name === "all" || one.name === name)) {
+      const old = certificateOf(machine, held);
+      if (old !== undefined) await wrapped(`failed to renew certificate ${held.name}`, renew(machine, cluster, held, old));
+      machine.say(old === undefined ? `MISSING! ${held.title}` : `${held.title} renewed`);
+    }
+    if (name === "all")
+      machine.say(
+        "\nDone renewing certificates. You must restart the kube-apiserver, kube-controller-manager, kube-scheduler and etcd, so that they can use the new certificates.",
+      );
+  });
+}
+
+export const certs: Command = {
+  use: "certs",
+  aliases: ["certificates"],
+  short: "Look at the certificates of a control plane, and renew them",
+  commands: [
+    plain("certificate-key", "Make a key for --certificate-key", [], (machine) => machine.say(newCertificateKey())),
+    plain("check-expiration", "Show when each ends", [...FLAGS, flag.string("output", "text or json", { shorthand: "o", default: "text" })], checkExpiration),
+    {
+      use: "renew",
+      short: "Make new ones",
+      commands: [renewal("all", "All of these"), ...renewable(DEFAULT_CLUSTER).map(({ name, title }) => renewal(name, `The ${title}`))],
+    },
+  ],
+};
+
+const USER_FLAGS = [
+  CONFIG,
+  KUBECONFIG,
+  flag.string("client-name", "the user's name"),
+  flag.strings("org", "the user's groups"),
+  { name: "validity-period", kind: "duration", default: "8760h", usage: "how long its certificate is valid" } as const,
+];
+
+export const kubeconfig: Command = {
+  use: "kubeconfig",
+  short: "Make kubeconfigs",
+  commands: [
+    plain("user", "Print one for a further user", USER_FLAGS, async (machine, flags) => {
+      if (!flags.changed("client-name")) throw new KubeadmError('required flag(s) "client-name" not set');
+      const plan = { cluster: await clusterFor(machine, flags, "", true), node: nodeOf(machine, flags, undefined), etcd: machine.etcd };
+      const subject = { name: flags.string("client-name"), organizations: flags.strings("org") };
+      machine.io.stdout.write(await kubeconfigFor(machine, plan, clusterServer(plan), subject, flags.durationMs("validity-period")));
+    }),
+  ],
+};

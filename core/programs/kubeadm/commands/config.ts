@@ -1,0 +1,78 @@
+/** `kubeadm config`: defaults to begin a file with, whether a file is good, and the images that it needs. */
+import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
+import type { Command } from "../../cobra/command.ts";
+import type { FlagSet } from "../../cobra/flags.ts";
+import { yamlText } from "../../kubectl/output/yaml.ts";
+import { clusterText } from "../cluster/configuration.ts";
+import { API_VERSION, CRI_SOCKET, DEFAULT_CLUSTER, imagesOf, NODE_TOKEN_GROUP, TIMEOUTS } from "../configuration.ts";
+import { KubeadmError, type Machine } from "../machine.ts";
+import { documentsOf, planOf, readDocuments } from "../read-configuration.ts";
+import { CONFIG, flag, plain } from "./phases.ts";
+
+const TOKEN = "abcdef.0123456789abcdef";
+
+function nodeDefaults(kind: string, name: string, more: JsonMap): string {
+  const nodeRegistration = { criSocket: CRI_SOCKET, imagePullPolicy: "IfNotPresent", imagePullSerial: true, name, taints: null };
+  return yamlText({ apiVersion: API_VERSION, kind, nodeRegistration, timeouts: TIMEOUTS, ...more });
+}
+
+function initDefaults({ io, version }: Machine): void {
+  const bootstrapTokens = [{ groups: [NODE_TOKEN_GROUP], token: TOKEN, ttl: "24h0m0s", usages: ["signing", "authentication"] }];
+  const node = nodeDefaults("InitConfiguration", "node", { bootstrapTokens, localAPIEndpoint: { advertiseAddress: "1.2.3.4", bindPort: 6443 } });
+  io.stdout.write(`${node}---\n${clusterText({ ...DEFAULT_CLUSTER, kubernetesVersion: version.slice(1).replace(/\d+$/, "0") })}`);
+}
+
+function joinDefaults({ io, hostname }: Machine): void {
+  const discovery = { bootstrapToken: { apiServerEndpoint: "kube-apiserver:6443", token: TOKEN, unsafeSkipCAVerification: true }, tlsBootstrapToken: TOKEN };
+  io.stdout.write(nodeDefaults("JoinConfiguration", hostname, { caCertPath: "/etc/kubernetes/pki/ca.crt", discovery }));
+}
+
+function validate(machine: Machine, flags: FlagSet): void {
+  if (!flags.changed("config")) throw new KubeadmError("the --config flag is mandatory");
+  planOf(machine, flags, documentsOf(machine, flags, true));
+  machine.say("ok");
+}
+
+function migrate(machine: Machine, flags: FlagSet): void {
+  if (!flags.changed("old-config")) throw new KubeadmError("the --old-config flag is mandatory");
+  const documents = Object.values(readDocuments(machine.read(flags.string("old-config")), () => undefined));
+  const text = documents.map((one) => yamlText(String(one!["apiVersion"]).startsWith("kubeadm.") ? { ...one, apiVersion: API_VERSION } : one)).join("---\n");
+  if (flags.changed("new-config")) machine.write(flags.string("new-config"), text);
+  else machine.io.stdout.write(text);
+}
+
+const IMAGE_FLAGS = [
+  CONFIG,
+  flag.string("kubernetes-version", "of this version"),
+  flag.string("image-repository", "from this registry"),
+  flag.string("cri-socket", "where the container runtime is reached"),
+];
+
+const images = (use: string, short: string, before: string): Command =>
+  plain(use, short, IMAGE_FLAGS, (machine, flags) => {
+    for (const image of Object.values(imagesOf(planOf(machine, flags, documentsOf(machine, flags))))) machine.say(before + image);
+  });
+
+export const config: Command = {
+  use: "config",
+  short: "Files for --config",
+  commands: [
+    {
+      use: "images",
+      short: "The images of a control plane",
+      commands: [images("list", "Show them", ""), images("pull", "Fetch them; a lab's hosts have them all", "[config/images] Pulled ")],
+    },
+    plain(
+      "migrate",
+      "Write a file anew for the newest API version",
+      [flag.string("old-config", "the file"), flag.string("new-config", "where to; absent: it is printed")],
+      migrate,
+    ),
+    {
+      use: "print",
+      short: "Defaults",
+      commands: [plain("init-defaults", "For kubeadm init", [], initDefaults), plain("join-defaults", "For kubeadm join", [], joinDefaults)],
+    },
+    plain("validate", "Say what is wrong with a file", [CONFIG], validate),
+  ],
+};

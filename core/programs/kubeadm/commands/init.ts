@@ -1,0 +1,270 @@
+/** `kubeadm init`: the first control plane of a cluster. */
+import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
+import { listAt } from "../../../kubernetes/server/kube-object.ts";
+import type { FlagSet } from "../../cobra/flags.ts";
+import { applyDns, applyProxy } from "../cluster/addons.ts";
+import { Api, clusterBinding, groups } from "../cluster/api.ts";
+import { markControlPlane, noteSocket, uploadCluster, uploadKubelet } from "../cluster/configuration.ts";
+import { newCertificateKey, uploadCertificates } from "../cluster/shared-certificates.ts";
+import { allowJoining, joinWords, newToken, partsOfToken, publishCluster, tokenSecret } from "../cluster/tokens.ts";
+import { type BootstrapToken, durationMs, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
+import { ADMIN_CONFIG, CERTIFICATES, ensureAccountKey, ensureCertificate, ensureKubeconfig, KUBECONFIGS, kubeconfigPath } from "../files/certificates.ts";
+import { KUBELET_CLIENT, KUBELET_KUBECONFIG, kubeletConfig } from "../files/kubelet.ts";
+import { COMPONENTS } from "../files/manifests.ts";
+import { awaitHealth, awaitKubelet, restartKubelet, troubleshooting, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
+import { type Machine, wrapped } from "../machine.ts";
+import { controlPlaneChecks, etcdChecks, nodeChecks, ROOT, runChecks, sayPulling } from "../preflight.ts";
+import { documentsOf, given, planOf } from "../read-configuration.ts";
+import { commandOf, flag, KUBECONFIG, NODE_FLAGS, type Phase } from "./phases.ts";
+
+interface Run {
+  readonly machine: Machine;
+  readonly flags: FlagSet;
+  readonly plan: Plan;
+  readonly kubelet: string;
+  readonly tokens: readonly (BootstrapToken & { readonly token: string })[];
+  readonly certificateKey: string;
+  readonly skipPhases: readonly string[];
+  /** admin.conf has been given its rights in this run */
+  isAdmin: boolean;
+}
+
+const SUPER_ADMIN = kubeconfigPath("super-admin");
+
+/** admin.conf has its rights by a binding, which can be taken back; super-admin.conf, which needs none, makes it. */
+async function asAdmin(run: Run, work: (api: Api) => Promise<void>): Promise<void> {
+  const { machine, flags, plan } = run;
+  const patience = durationMs(plan.node.timeouts.kubernetesAPICall);
+  if (!run.isAdmin && !machine.isDry && !flags.changed("kubeconfig") && machine.has(SUPER_ADMIN))
+    await Api.with(machine, SUPER_ADMIN, patience, (api) =>
+      api.put(clusterBinding("kubeadm:cluster-admins", "cluster-admin", groups("kubeadm:cluster-admins"))),
+    );
+  run.isAdmin = true;
+  await Api.with(machine, flags.string("kubeconfig"), patience, work);
+}
+
+async function awaitControlPlane({ machine, plan: { node } }: Run): Promise<void> {
+  machine.say(`[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${machine.placed(MANIFESTS)}"`);
+  if (machine.isDry) return;
+  await awaitKubelet(machine, node);
+  const limit = node.timeouts.controlPlaneComponentHealthCheck;
+  machine.say(`[api-check] Waiting for a healthy API server. This can take up to ${limit}`);
+  await Api.with(machine, ADMIN_CONFIG, 0, (api) =>
+    awaitHealth(machine, "api-check", "API server", limit, () => api.client.call("GET", "/healthz"), troubleshooting),
+  );
+}
+
+async function finalizeKubelet({ machine, plan }: Run): Promise<void> {
+  if (!machine.has(KUBELET_CLIENT) || machine.isDry) return;
+  machine.say(`[kubelet-finalize] Updating "${KUBELET_KUBECONFIG}" to point to a rotatable kubelet client certificate and key`);
+  const access = readAccess(KUBELET_KUBECONFIG, (path) => machine.read(path));
+  machine.write(KUBELET_KUBECONFIG, kubeconfigText(plan.cluster.clusterName, `system:node:${plan.node.name}`, access, KUBELET_CLIENT), 0o600);
+  await restartKubelet(machine);
+}
+
+function showJoinCommand({ machine, flags, plan, tokens, certificateKey }: Run): void {
+  const withheld = (name: string, value: string): string => (flags.bool(name) ? "<value withheld>" : value);
+  const [first, second] = joinWords(
+    readAccess(ADMIN_CONFIG, (path) => machine.read(path)),
+    withheld("skip-token-print", tokens[0]!.token),
+  );
+  const join = `${first} \\\n\t${second}`;
+  const planes = flags.bool("upload-certs")
+    ? `You can now join any number of control-plane nodes running the following command on each as root:
+
+  ${join} \\\n\t--control-plane --certificate-key ${withheld("skip-certificate-key-print", certificateKey)}
+
+Please note that the certificate-key gives access to cluster sensitive data, keep it secret!
+As a safeguard, uploaded-certs will be deleted in two hours; If necessary, you can use
+"kubeadm init phase upload-certs --upload-certs" to reload certs afterward.
+`
+    : `You can now join any number of control-plane nodes by copying certificate authorities
+and service account keys on each node and then running the following as root:
+
+  ${join} \\\n\t--control-plane \n`;
+  machine.say(`
+Your Kubernetes control-plane has initialized successfully!
+
+To start using your cluster, you need to run the following as a regular user:
+
+  mkdir -p $HOME/.kube
+  sudo cp -i ${machine.placed(ADMIN_CONFIG)} $HOME/.kube/config
+  sudo chown $(id -u):$(id -g) $HOME/.kube/config
+
+Alternatively, if you are the root user, you can run:
+
+  export KUBECONFIG=${ADMIN_CONFIG}
+
+You should now deploy a pod network to the cluster.
+Run "kubectl apply -f [podnetwork].yaml" with one of the options listed at:
+  https://kubernetes.io/docs/concepts/cluster-administration/addons/
+
+${plan.cluster.controlPlaneEndpoint === undefined ? "" : `${planes}\n`}Then you can join any number of worker nodes by running the following on each as root:
+
+${join} `);
+}
+
+const PHASES: readonly Phase<Run>[] = [
+  { name: "version", short: "", hidden: true, run: ({ machine, plan }) => machine.say(`[init] Using Kubernetes version: ${plan.cluster.kubernetesVersion}`) },
+  {
+    name: "preflight",
+    short: "Look whether the host is fit",
+    async run({ machine, plan }) {
+      machine.say("[preflight] Running pre-flight checks");
+      await runChecks(machine, [ROOT, ...controlPlaneChecks(plan), ...nodeChecks(plan.node), ...etcdChecks(plan, true)], plan.node.ignoredChecks);
+      sayPulling(machine);
+    },
+  },
+  {
+    name: "certs",
+    short: "Make the certificates",
+    run: ({ machine, plan }) => machine.say(`[certs] Using certificateDir folder "${machine.placed(plan.cluster.certificatesDir)}"`),
+    phases: [
+      ...CERTIFICATES.map((one): Phase<Run> => ({
+        name: one.name,
+        short: `The ${one.title}`,
+        run: ({ machine, plan }) => ensureCertificate(machine, plan, one),
+      })),
+      { name: "sa", short: "The key that signs tokens of service accounts", run: ({ machine, plan }) => ensureAccountKey(machine, plan) },
+    ],
+  },
+  {
+    name: "kubeconfig",
+    short: "Make the kubeconfigs",
+    run: ({ machine }) => machine.say(`[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_FOLDER)}"`),
+    phases: KUBECONFIGS.map((one) => ({ name: one.name, short: `${one.name}.conf`, run: ({ machine, plan }) => ensureKubeconfig(machine, plan, one) })),
+  },
+  {
+    name: "etcd",
+    short: "Write the manifest of etcd",
+    phases: [
+      {
+        name: "local",
+        short: "For a member on this host",
+        run({ machine, plan }) {
+          const folder = plan.cluster.etcd.local?.dataDir;
+          if (folder === undefined) return;
+          if (machine.isDry) machine.say(`[etcd] Would ensure that "${folder}" directory is present`);
+          else machine.makeFolder(folder, 0o700);
+          machine.say(`[etcd] Creating static Pod manifest for local etcd in "${machine.placed(MANIFESTS)}"`);
+          writeManifest(machine, plan, "etcd");
+        },
+      },
+    ],
+  },
+  {
+    name: "control-plane",
+    short: "Write the manifests of the control plane",
+    run: ({ machine }) => machine.say(`[control-plane] Using manifest folder "${machine.placed(MANIFESTS)}"`),
+    phases: COMPONENTS.map((name) => ({
+      name: name.replace("kube-", ""),
+      short: name,
+      run({ machine, plan }) {
+        machine.say(`[control-plane] Creating static Pod manifest for "${name}"`);
+        writeManifest(machine, plan, name);
+      },
+    })),
+  },
+  {
+    name: "kubelet-start",
+    short: "Configure the kubelet and start it",
+    async run({ machine, plan, kubelet }) {
+      writeKubeletFlags(machine, plan);
+      writeKubeletConfig(machine, kubelet);
+      if (!machine.isDry) machine.say("[kubelet-start] Starting the kubelet");
+      await restartKubelet(machine);
+    },
+  },
+  { name: "wait-control-plane", short: "", hidden: true, run: (run) => wrapped("could not initialize a Kubernetes cluster", awaitControlPlane(run)) },
+  {
+    name: "upload-config",
+    short: "Keep the configuration in the cluster",
+    phases: [
+      { name: "kubeadm", short: "The ClusterConfiguration", run: (run) => asAdmin(run, (api) => uploadCluster(run.machine, api, run.plan.cluster)) },
+      {
+        name: "kubelet",
+        short: "That of the kubelets",
+        run: (run) =>
+          asAdmin(run, async (api) => {
+            await uploadKubelet(run.machine, api, run.kubelet);
+            await wrapped("Error writing Crisocket information for the control-plane node", noteSocket(run.machine, api, run.plan.node));
+          }),
+      },
+    ],
+  },
+  {
+    name: "upload-certs",
+    short: "Put the shared certificates into the secret kubeadm-certs",
+    async run(run) {
+      const { machine, flags, plan, certificateKey } = run;
+      if (!flags.bool("upload-certs")) return machine.say("[upload-certs] Skipping phase. Please see --upload-certs");
+      await asAdmin(run, (api) => uploadCertificates(machine, api, plan.cluster, certificateKey));
+      if (!flags.bool("skip-certificate-key-print")) machine.say(`[upload-certs] Using certificate key:\n${certificateKey}`);
+    },
+  },
+  {
+    name: "mark-control-plane",
+    short: "Give the node its role and its taint",
+    run: (run) => asAdmin(run, (api) => markControlPlane(run.machine, api, run.plan.node)),
+  },
+  {
+    name: "bootstrap-token",
+    short: "Let nodes join",
+    run: (run) =>
+      asAdmin(run, async (api) => {
+        const { machine, flags, tokens } = run;
+        if (!flags.bool("skip-token-print")) machine.say(`[bootstrap-token] Using token: ${tokens.map(({ token }) => token).join(", ")}`);
+        machine.say("[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles");
+        await api.put(...tokens.map((one) => tokenSecret(one.token, one)));
+        await allowJoining(machine, api);
+        await publishCluster(machine, api);
+      }),
+  },
+  {
+    name: "kubelet-finalize",
+    short: "Let the kubelet keep its own certificate",
+    phases: [{ name: "enable-client-cert-rotation", short: "In its own folder", run: finalizeKubelet }],
+  },
+  {
+    name: "addon",
+    short: "Install the add-ons",
+    phases: [
+      { name: "coredns", short: "CoreDNS", run: (run) => asAdmin(run, (api) => applyDns(run.machine, api, run.plan)) },
+      { name: "kube-proxy", short: "kube-proxy", run: (run) => asAdmin(run, (api) => applyProxy(run.machine, api, run.plan)) },
+    ],
+  },
+  { name: "show-join-command", short: "Say how other nodes join", run: showJoinCommand },
+];
+
+export const init = commandOf<Run>({
+  use: "init",
+  short: "Set up the first control plane of a cluster",
+  phases: PHASES,
+  flags: [
+    ...NODE_FLAGS,
+    KUBECONFIG,
+    flag.strings("apiserver-cert-extra-sans", "further names and addresses for the API server's certificate"),
+    flag.string("cert-dir", "where certificates are kept", { default: "/etc/kubernetes/pki" }),
+    flag.string("control-plane-endpoint", "the address or name, with its port, at which all control planes are reached"),
+    flag.string("image-repository", "where images come from", { default: "registry.k8s.io" }),
+    flag.string("kubernetes-version", "the version of the control plane", { default: "stable-1" }),
+    flag.string("pod-network-cidr", "the range of pods' addresses, of which each node gets a part"),
+    flag.string("service-cidr", "the range of services' addresses", { default: "10.96.0.0/12" }),
+    flag.string("service-dns-domain", "the domain of services", { default: "cluster.local" }),
+    flag.bool("skip-certificate-key-print", "do not print the key of the shared certificates"),
+    flag.bool("skip-token-print", "do not print the bootstrap token"),
+    { name: "token-ttl", kind: "duration", default: "24h", usage: "how long the token lives; 0: for ever" },
+    flag.bool("upload-certs", "put the shared certificates into the secret kubeadm-certs"),
+  ],
+  begin(machine, flags) {
+    const documents = documentsOf(machine, flags);
+    const plan = planOf(machine, flags, documents);
+    const said = listAt(documents["InitConfiguration"], "bootstrapTokens") as BootstrapToken[];
+    const usual: BootstrapToken = { ttl: `${flags.durationMs("token-ttl")}ms`, description: "The default bootstrap token generated by 'kubeadm init'." };
+    const tokens = (said.length > 0 ? said : [usual]).map((one) => ({ ...one, token: one.token ?? given(flags, "token") ?? newToken() }));
+    for (const { token } of tokens) partsOfToken(token);
+    const skipPhases = listAt(documents["InitConfiguration"], "skipPhases").map(String);
+    const kubelet = kubeletConfig(plan.cluster, documents["KubeletConfiguration"]);
+    return { machine, flags, plan, kubelet, tokens, certificateKey: plan.node.certificateKey || newCertificateKey(), skipPhases, isAdmin: false };
+  },
+});

@@ -1,0 +1,269 @@
+/** `kubeadm join`: one more worker, or one more control plane. */
+import { type Access, kubeconfigText } from "../../../kubernetes/client/kubeconfig.ts";
+import { isReady } from "../../../kubernetes/server/conditions.ts";
+import { at, type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import type { FlagSet } from "../../cobra/flags.ts";
+import { Api } from "../cluster/api.ts";
+import { downloadCluster, downloadKubelet, markControlPlane, noteSocket } from "../cluster/configuration.ts";
+import { StackedEtcd } from "../cluster/etcd.ts";
+import { downloadCertificates, sharedFiles } from "../cluster/shared-certificates.ts";
+import { clusterIn, discover, partsOfToken } from "../cluster/tokens.ts";
+import { durationMs, KUBERNETES_FOLDER, MANIFESTS, type NodeConfiguration, type Plan } from "../configuration.ts";
+import { ADMIN_CONFIG, CERTIFICATES, ensureAccountKey, ensureCertificate, ensureKubeconfig, KUBECONFIGS } from "../files/certificates.ts";
+import { BOOTSTRAP_KUBECONFIG, KUBELET_KUBECONFIG } from "../files/kubelet.ts";
+import { COMPONENTS } from "../files/manifests.ts";
+import { awaitKubelet, restartKubelet, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
+import { KubeadmError, type Machine, wrapped } from "../machine.ts";
+import { controlPlaneChecks, etcdChecks, fileAbsent, nodeChecks, ROOT, runChecks, sayPulling } from "../preflight.ts";
+import { documentsOf, given, nodeOf } from "../read-configuration.ts";
+import { commandOf, flag, NODE_FLAGS, type Phase } from "./phases.ts";
+
+const CA = `${KUBERNETES_FOLDER}/pki/ca.crt`;
+
+/** What a joining node knows, and finds out when it first needs it. */
+class Joining {
+  readonly node: NodeConfiguration;
+  readonly isControlPlane: boolean;
+  readonly skipPhases: readonly string[];
+  private readonly find: () => Promise<Access>;
+  private found: Promise<Access> | undefined;
+  private planned: Promise<Plan> | undefined;
+
+  constructor(
+    readonly machine: Machine,
+    flags: FlagSet,
+  ) {
+    const document = documentsOf(machine, flags)["JoinConfiguration"];
+    this.node = nodeOf(machine, flags, document);
+    this.isControlPlane = flags.bool("control-plane") || at(document, "controlPlane") !== undefined;
+    this.skipPhases = listAt(document, "skipPhases").map(String);
+    this.find = discoveryOf(machine, flags, document, durationMs(this.node.timeouts.discovery));
+  }
+
+  /** The cluster, with the token for it. */
+  access(): Promise<Access> {
+    return (this.found ??= wrapped("couldn't validate the identity of the API Server", this.find()));
+  }
+
+  plan(): Promise<Plan> {
+    const { machine, node } = this;
+    return (this.planned ??= this.ask(undefined, async (api) => ({
+      cluster: await wrapped("unable to fetch the kubeadm-config ConfigMap", downloadCluster(machine, api, "preflight")),
+      node,
+      etcd: machine.etcd,
+    })));
+  }
+
+  /** @param kubeconfig undefined: by the token */
+  async ask<T>(kubeconfig: string | undefined, work: (api: Api) => Promise<T>): Promise<T> {
+    return Api.with(this.machine, kubeconfig ?? (await this.access()), durationMs(this.node.timeouts.kubernetesAPICall), work);
+  }
+}
+
+/** @throws KubeadmError where too little is said */
+function discoveryOf(machine: Machine, flags: FlagSet, document: JsonMap | undefined, timeoutMs: number): () => Promise<Access> {
+  const said = at(document, "discovery.bootstrapToken");
+  const endpoint = flags.args[0] ?? textAt(said, "apiServerEndpoint");
+  const token = given(flags, "discovery-token") ?? given(flags, "token") ?? textAt(said, "token");
+  const ownToken = given(flags, "tls-bootstrap-token") ?? (textAt(document, "discovery.tlsBootstrapToken") || (given(flags, "token") ?? token));
+  const file = given(flags, "discovery-file") ?? textAt(document, "discovery.file.kubeConfigPath");
+  if (file !== "") return async () => ({ ...clusterIn(machine.read(file)), token: ownToken });
+  if (token === "") throw new KubeadmError('discovery: Invalid value: "": bootstrapToken or file must be set');
+  partsOfToken(token);
+  if (!/^[^:/]+:\d+$/.test(endpoint))
+    throw new KubeadmError(
+      `discovery.bootstrapToken.apiServerEndpoint: Invalid value: "${endpoint}": address ${endpoint}: ${endpoint.includes("/") ? "too many colons" : "missing port"} in address`,
+    );
+  const pins = [...flags.strings("discovery-token-ca-cert-hash"), ...listAt(said, "caCertHashes").map(String)];
+  if (pins.length === 0 && !flags.bool("discovery-token-unsafe-skip-ca-verification") && at(said, "unsafeSkipCAVerification") !== true)
+    throw new KubeadmError(
+      'discovery.bootstrapToken: Invalid value: "": using token-based discovery without caCertHashes can be unsafe. Set unsafeSkipCAVerification as true in your kubeadm config file or pass --discovery-token-unsafe-skip-ca-verification flag to continue',
+    );
+  return async () => {
+    const odd = pins.find((pin) => !/^sha256:[0-9a-f]{64}$/i.test(pin));
+    if (odd !== undefined)
+      throw new KubeadmError(`invalid discovery token CA certificate hash: invalid hash "${odd}", expected "sha256:" and a 32 byte SHA-256 hash`);
+    return { ...(await discover(machine, endpoint, token, pins, timeoutMs)), token: ownToken };
+  };
+}
+
+async function preflight(run: Joining): Promise<void> {
+  const { machine, node } = run;
+  machine.say("[preflight] Running pre-flight checks");
+  const files = [KUBELET_KUBECONFIG, BOOTSTRAP_KUBECONFIG, ...(run.isControlPlane ? [] : [CA])].map(fileAbsent);
+  await runChecks(machine, [ROOT, ...files, ...nodeChecks(node)], node.ignoredChecks);
+  const plan = await run.plan();
+  if (!run.isControlPlane) return;
+  const missing = node.certificateKey === "" ? sharedFiles(plan.cluster).find(([, path]) => !machine.has(path))?.[1] : undefined;
+  const unfit =
+    plan.cluster.controlPlaneEndpoint === undefined
+      ? "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address"
+      : missing && `failure loading certificate for CA: couldn't load the certificate file ${missing}: open ${missing}: no such file or directory`;
+  if (unfit !== undefined)
+    throw new KubeadmError(`
+One or more conditions for hosting a new control plane instance is not satisfied.
+
+${unfit}
+
+Please ensure that:
+* The cluster has a stable controlPlaneEndpoint address.
+* The certificates that must be shared among control plane instances are provided.
+
+`);
+  machine.say("[preflight] Running pre-flight checks before initializing the new control plane instance");
+  await runChecks(machine, [...controlPlaneChecks(plan), ...etcdChecks(plan, node.certificateKey === "")], node.ignoredChecks);
+  sayPulling(machine);
+}
+
+async function startKubelet(run: Joining): Promise<void> {
+  const { machine, node } = run;
+  const [access, plan] = [await run.access(), await run.plan()];
+  const config = await run.ask(undefined, async (api) => {
+    const known = await api.get("Node", "", node.name);
+    if (known !== undefined && isReady(known))
+      throw new KubeadmError(
+        `a Node with name "${node.name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
+      );
+    return downloadKubelet(api);
+  });
+  machine.write(BOOTSTRAP_KUBECONFIG, kubeconfigText(plan.cluster.clusterName, "tls-bootstrap-token-user", access), 0o600);
+  try {
+    if (!machine.has(CA)) machine.write(CA, access.ca!);
+    writeKubeletConfig(machine, config);
+    const taints = run.isControlPlane ? [] : (node.taints ?? []).map((one) => `${textAt(one, "key")}=${textAt(one, "value")}:${textAt(one, "effect")}`);
+    writeKubeletFlags(machine, {
+      ...plan,
+      node: { ...node, kubeletArgs: [...node.kubeletArgs, ...(taints.length > 0 ? [{ name: "register-with-taints", value: taints.join(",") }] : [])] },
+    });
+    if (machine.isDry) return;
+    machine.say("[kubelet-start] Starting the kubelet");
+    await restartKubelet(machine);
+    await awaitKubelet(machine, node);
+    machine.say("[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap");
+    await machine.until(durationMs(node.timeouts.tlsBootstrap), async () => {
+      if (!machine.has(KUBELET_KUBECONFIG)) throw new KubeadmError("the kubelet has no certificate yet: context deadline exceeded");
+    });
+    await wrapped(
+      "error uploading crisocket",
+      run.ask(KUBELET_KUBECONFIG, (api) => noteSocket(machine, api, node)),
+    );
+  } finally {
+    machine.remove(BOOTSTRAP_KUBECONFIG);
+  }
+}
+
+/** A phase that a worker does without. */
+function ofControlPlane(name: string, short: string, work: (run: Joining, plan: Plan) => Promise<void> | void): Phase<Joining> {
+  return { name, short, run: async (run) => (run.isControlPlane ? work(run, await run.plan()) : undefined) };
+}
+
+const withEtcd = (run: Joining, plan: Plan, work: (etcd: StackedEtcd) => Promise<void>): Promise<void> =>
+  run.ask(ADMIN_CONFIG, async (api) => work(await StackedEtcd.find(run.machine, api, plan)));
+
+const PHASES: readonly Phase<Joining>[] = [
+  { name: "preflight", short: "Look whether the host is fit, and find the cluster", run: preflight },
+  {
+    name: "control-plane-prepare",
+    short: "Write the files of a control plane",
+    phases: [
+      ofControlPlane("download-certs", "The shared certificates, from the secret kubeadm-certs", async (run, { cluster, node }) => {
+        if (node.certificateKey !== "")
+          await wrapped(
+            "error downloading certs",
+            run.ask(undefined, (api) => downloadCertificates(run.machine, api, cluster, node.certificateKey)),
+          );
+      }),
+      ofControlPlane("certs", "Its own certificates", async ({ machine }, plan) => {
+        const folder = machine.placed(plan.cluster.certificatesDir);
+        machine.say(`[certs] Using certificateDir folder "${folder}"`);
+        for (const one of CERTIFICATES) await ensureCertificate(machine, plan, one, true);
+        machine.say(`[certs] Valid certificates and keys now exist in "${folder}"`);
+        await ensureAccountKey(machine, plan);
+      }),
+      ofControlPlane("kubeconfig", "Its kubeconfigs", async ({ machine }, plan) => {
+        machine.say(`[kubeconfig] Generating kubeconfig files\n[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_FOLDER)}"`);
+        for (const one of KUBECONFIGS) if (one.name !== "super-admin" && one.name !== "kubelet") await ensureKubeconfig(machine, plan, one);
+      }),
+      ofControlPlane("control-plane", "Its manifests", ({ machine }, plan) => {
+        machine.say(`[control-plane] Using manifest folder "${machine.placed(MANIFESTS)}"`);
+        for (const name of COMPONENTS) {
+          machine.say(`[control-plane] Creating static Pod manifest for "${name}"`);
+          writeManifest(machine, plan, name);
+        }
+      }),
+    ],
+  },
+  {
+    ...ofControlPlane("check-etcd", "", async (run, plan) => {
+      if (plan.cluster.etcd.external !== undefined) return run.machine.say("[check-etcd] Skipping etcd check in external mode");
+      run.machine.say("[check-etcd] Checking that the etcd cluster is healthy");
+      await withEtcd(run, plan, (etcd) => etcd.check());
+    }),
+    hidden: true,
+  },
+  { name: "kubelet-start", short: "Configure the kubelet and start it", run: startKubelet },
+  {
+    name: "control-plane-join",
+    short: "Become a control plane",
+    phases: [
+      ofControlPlane("etcd", "Add a member to etcd", async (run, plan) => {
+        if (plan.cluster.etcd.external !== undefined) run.machine.say("[control-plane-join] Using external etcd - no local stacked instance added");
+        else if (run.machine.isDry) run.machine.say(`[etcd] Would add etcd member: https://${plan.node.address}:2380`);
+        else
+          await wrapped(
+            "error creating local etcd static pod manifest file",
+            withEtcd(run, plan, (etcd) => etcd.join()),
+          );
+      }),
+      ofControlPlane("mark-control-plane", "Give the node its role and its taint", (run) =>
+        run.ask(ADMIN_CONFIG, (api) => markControlPlane(run.machine, api, run.node)),
+      ),
+    ],
+  },
+];
+
+const WORKER = `
+This node has joined the cluster:
+* Certificate signing request was sent to apiserver and a response was received.
+* The Kubelet was informed of the new secure connection details.
+
+Run 'kubectl get nodes' on the control-plane to see this node join the cluster.
+`;
+
+const CONTROL_PLANE = `
+This node has joined the cluster and a new control plane instance was created:
+
+* Certificate signing request was sent to apiserver and approval was received.
+* The Kubelet was informed of the new secure connection details.
+* Control plane label and taint were applied to the new node.
+* The Kubernetes control plane instances scaled up.
+ETCD
+
+To start administering your cluster from this node, you need to run the following as a regular user:
+
+\tmkdir -p $HOME/.kube
+\tsudo cp -i /etc/kubernetes/admin.conf $HOME/.kube/config
+\tsudo chown $(id -u):$(id -g) $HOME/.kube/config
+
+Run 'kubectl get nodes' to see this node join the cluster.
+`;
+
+export const join = commandOf<Joining>({
+  use: "join [api-server-endpoint]",
+  short: "Join this host to a cluster",
+  phases: PHASES,
+  flags: [
+    ...NODE_FLAGS,
+    flag.bool("control-plane", "become a control plane, not a worker"),
+    flag.string("discovery-file", "a kubeconfig that says where the cluster is, and its authority"),
+    flag.string("discovery-token", "the token by which the cluster is believed"),
+    flag.strings("discovery-token-ca-cert-hash", "the key that the cluster's authority must have, as sha256:HEX"),
+    flag.bool("discovery-token-unsafe-skip-ca-verification", "believe whatever authority the cluster has"),
+    flag.string("tls-bootstrap-token", "the token with which the kubelet asks for its certificate"),
+  ],
+  begin: (machine, flags) => new Joining(machine, flags),
+  end({ machine, isControlPlane }) {
+    const stacked = machine.has(`${MANIFESTS}/etcd.yaml`) ? "* A new etcd member was added to the local/stacked etcd cluster." : "";
+    machine.say(isControlPlane ? CONTROL_PLANE.replace("ETCD", stacked) : WORKER);
+  },
+});

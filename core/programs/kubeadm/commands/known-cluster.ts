@@ -1,0 +1,33 @@
+/** The cluster as a node that belongs to it finds it, for the commands that tend one. */
+import { parse } from "yaml";
+import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import type { FlagSet } from "../../cobra/flags.ts";
+import type { Api } from "../cluster/api.ts";
+import { downloadCluster } from "../cluster/configuration.ts";
+import type { Plan } from "../configuration.ts";
+import { KUBELET_FLAGS } from "../files/kubelet.ts";
+import { manifestPath } from "../files/manifests.ts";
+import type { Machine } from "../machine.ts";
+import { nodeOf } from "../read-configuration.ts";
+
+/** The manifest of a static pod on this host; undefined where there is none that can be read. */
+export function ownManifest(machine: Machine, name: Parameters<typeof manifestPath>[0]): unknown {
+  try {
+    return parse(machine.read(manifestPath(name)));
+  } catch {
+    // missing or broken: its kubelet says which
+    return undefined;
+  }
+}
+
+export const imageIn = (pod: unknown): string => textAt(listAt(pod, "spec.containers")[0], "image");
+
+/** @param who stands before what is said */
+export async function knownPlan(machine: Machine, api: Api, flags: FlagSet, who: string): Promise<Plan> {
+  const cluster = await downloadCluster(machine, api, who);
+  const usual = nodeOf(machine, flags, undefined);
+  const name = /--hostname-override=([^\s"]+)/.exec(machine.has(KUBELET_FLAGS) ? machine.read(KUBELET_FLAGS) : "")?.[1] ?? usual.name;
+  const annotations = JSON.stringify(ownManifest(machine, "kube-apiserver") ?? "");
+  const [, address = usual.address, port = usual.port] = /advertise-address\.endpoint":"([^"]+):(\d+)"/.exec(annotations) ?? [];
+  return { cluster, node: { ...usual, name, address, port: Number(port) }, etcd: machine.etcd };
+}

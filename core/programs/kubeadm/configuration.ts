@@ -1,0 +1,157 @@
+/** What kubeadm is told of a cluster and of one node (kubeadm.k8s.io/v1beta4), with its defaults. Pure. */
+import { KUBERNETES_VERSION, kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
+import type { JsonMap } from "../../kubernetes/server/kube-object.ts";
+import { parseDuration } from "../go/duration.ts";
+
+export const API_VERSION = "kubeadm.k8s.io/v1beta4";
+export const KUBERNETES_FOLDER = "/etc/kubernetes";
+export const MANIFESTS = `${KUBERNETES_FOLDER}/manifests`;
+export const CRI_SOCKET = "unix:///var/run/containerd/containerd.sock";
+export const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
+export const NODE_TOKEN_GROUP = "system:bootstrappers:kubeadm:default-node-token";
+
+export interface Argument {
+  readonly name: string;
+  readonly value: string;
+}
+
+export interface Component {
+  readonly extraArgs?: readonly Argument[];
+  readonly extraEnvs?: readonly JsonMap[];
+  readonly extraVolumes?: readonly {
+    readonly name: string;
+    readonly hostPath: string;
+    readonly mountPath: string;
+    readonly readOnly?: boolean;
+    readonly pathType?: string;
+  }[];
+}
+
+interface Image {
+  readonly imageRepository?: string;
+  readonly imageTag?: string;
+}
+
+export interface ClusterConfiguration {
+  readonly apiServer: Component & { readonly certSANs?: readonly string[] };
+  readonly caCertificateValidityPeriod: string;
+  readonly certificateValidityPeriod: string;
+  readonly certificatesDir: string;
+  readonly clusterName: string;
+  readonly controlPlaneEndpoint?: string;
+  readonly controllerManager: Component;
+  readonly dns: Image & { readonly disabled?: boolean };
+  readonly encryptionAlgorithm: string;
+  readonly etcd: {
+    readonly local?: Component & Image & { readonly dataDir: string; readonly serverCertSANs?: readonly string[]; readonly peerCertSANs?: readonly string[] };
+    readonly external?: { readonly endpoints: readonly string[]; readonly caFile?: string; readonly certFile?: string; readonly keyFile?: string };
+  };
+  readonly imageRepository: string;
+  readonly kubernetesVersion: string;
+  readonly networking: { readonly dnsDomain: string; readonly serviceSubnet: string; readonly podSubnet?: string };
+  readonly proxy: { readonly disabled?: boolean };
+  readonly scheduler: Component;
+}
+
+export interface BootstrapToken {
+  readonly token?: string;
+  readonly description?: string;
+  readonly ttl?: string;
+  readonly usages?: readonly string[];
+  readonly groups?: readonly string[];
+}
+
+/** One node, as an InitConfiguration or a JoinConfiguration has it. */
+export interface NodeConfiguration {
+  readonly name: string;
+  readonly address: string;
+  readonly port: number;
+  readonly criSocket: string;
+  /** undefined: a control plane gets its usual one */
+  readonly taints: readonly JsonMap[] | undefined;
+  readonly kubeletArgs: readonly Argument[];
+  readonly ignoredChecks: readonly string[];
+  readonly certificateKey: string;
+  readonly timeouts: Readonly<Record<keyof typeof TIMEOUTS, string>>;
+}
+
+/** All that the files of a node follow from. */
+export interface Plan {
+  readonly cluster: ClusterConfiguration;
+  readonly node: NodeConfiguration;
+  /** the release that the lab has of etcd */
+  readonly etcd: string;
+}
+
+export const TIMEOUTS = {
+  controlPlaneComponentHealthCheck: "4m0s",
+  discovery: "5m0s",
+  etcdAPICall: "2m0s",
+  kubeletHealthCheck: "4m0s",
+  kubernetesAPICall: "1m0s",
+  tlsBootstrap: "5m0s",
+  upgradeManifests: "5m0s",
+};
+
+export const DEFAULT_CLUSTER: ClusterConfiguration = {
+  apiServer: {},
+  caCertificateValidityPeriod: "87600h0m0s",
+  certificateValidityPeriod: "8760h0m0s",
+  certificatesDir: `${KUBERNETES_FOLDER}/pki`,
+  clusterName: "kubernetes",
+  controllerManager: {},
+  dns: {},
+  encryptionAlgorithm: "RSA-2048",
+  etcd: { local: { dataDir: "/var/lib/etcd" } },
+  imageRepository: "registry.k8s.io",
+  kubernetesVersion: KUBERNETES_VERSION,
+  networking: { dnsDomain: "cluster.local", serviceSubnet: "10.96.0.0/12" },
+  proxy: {},
+  scheduler: {},
+};
+
+export function defaultNode(name: string, address: string): NodeConfiguration {
+  return { name, address, port: 6443, criSocket: CRI_SOCKET, taints: undefined, kubeletArgs: [], ignoredChecks: [], certificateKey: "", timeouts: TIMEOUTS };
+}
+
+export const durationMs = (text: string): number => parseDuration(text) / 1e6;
+
+export const localServer = ({ address, port }: NodeConfiguration): string => `https://${address}:${port}`;
+
+/** The load balancer, where there is one. */
+export function clusterServer({ cluster: { controlPlaneEndpoint: endpoint }, node }: Plan): string {
+  return endpoint === undefined ? localServer(node) : `https://${endpoint}${endpoint.includes(":") ? "" : `:${node.port}`}`;
+}
+
+/** The first address of the services' range is the API server's, the tenth is the name server's. */
+export function serviceAddress({ networking }: ClusterConfiguration, nth: number): string {
+  return networking.serviceSubnet.replace(/(\d+)\/.*/, (_, last: string) => String(Number(last) + nth));
+}
+
+/** What comes with each minor version beside its own programs. */
+const COMPANIONS: Readonly<Record<number, { readonly dns: string; readonly etcd?: string }>> = {
+  32: { dns: "v1.11.3" },
+  33: { dns: "v1.12.0", etcd: "3.6.17" },
+};
+
+export function imagesOf({ cluster, etcd }: Pick<Plan, "cluster" | "etcd">): Readonly<Record<string, string>> {
+  const { imageRepository: registry, kubernetesVersion: version, dns } = cluster;
+  const companions = COMPANIONS[kubernetesMinor(version)] ?? COMPANIONS[32]!;
+  const { local } = cluster.etcd;
+  const dnsRegistry = dns.imageRepository ?? (registry === DEFAULT_CLUSTER.imageRepository ? `${registry}/coredns` : registry);
+  const release = etcd.startsWith("3.6") ? (companions.etcd ?? etcd) : etcd;
+  return {
+    ...Object.fromEntries(
+      ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"].map((name) => [name, `${registry}/${name}:${version}`]),
+    ),
+    coredns: `${dnsRegistry}/coredns:${dns.imageTag ?? companions.dns}`,
+    pause: `${registry}/pause:3.10`,
+    ...(local !== undefined && { etcd: `${local.imageRepository ?? registry}/etcd:${local.imageTag ?? `${release}-0`}` }),
+  };
+}
+
+/** Flags as kubeadm writes them: by name, with the user's in place of its own. */
+export function flagsOf(own: Readonly<Record<string, string>>, extra: readonly Argument[] = []): string[] {
+  const kept = Object.entries(own).flatMap(([name, value]) => (extra.some((one) => one.name === name) ? [] : [{ name, value }]));
+  return [...kept, ...extra].sort((a, b) => (a.name < b.name ? -1 : Number(a.name > b.name))).map(({ name, value }) => `--${name}=${value}`);
+}

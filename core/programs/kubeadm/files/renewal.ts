@@ -1,0 +1,67 @@
+/** Certificates that are there (cmd/kubeadm/app/phases/certs/renewal): when they end, and new ones with the same names. */
+import { X509Certificate } from "node:crypto";
+import { partsOf } from "../../../ground/tls/certificate-parts.ts";
+import { PURPOSE } from "../../../ground/tls/extensions.ts";
+import { subjectOf } from "../../../ground/tls/requests.ts";
+import type { ClusterConfiguration } from "../configuration.ts";
+import type { Machine } from "../machine.ts";
+import { authorityOf, CERTIFICATES, isEtcds, issue, KUBECONFIGS, kubeconfigPath } from "./certificates.ts";
+
+export interface Held {
+  /** apiserver, etcd-server, admin.conf */
+  readonly name: string;
+  readonly title: string;
+  /** "" of an authority itself */
+  readonly authority: string;
+  /** the certificate's own file, or the kubeconfig in which it stands */
+  readonly path: string;
+}
+
+const CERT_DATA = /(?<=^\s*client-certificate-data:\s*)\S+/m;
+const KEY_DATA = /(?<=^\s*client-key-data:\s*)\S+/m;
+
+/** By name. The kubelet renews its own. */
+export function heldBy({ certificatesDir, etcd }: ClusterConfiguration): Held[] {
+  const files = CERTIFICATES.filter((one) => etcd.external === undefined || !isEtcds(one));
+  return [
+    ...files.map(({ name, title, by = "", file }) => ({ name, title, authority: by, path: `${certificatesDir}/${file}.crt` })),
+    ...KUBECONFIGS.filter(({ name }) => name !== "kubelet").map(({ name, title }) => ({
+      name: `${name}.conf`,
+      title,
+      authority: "ca",
+      path: kubeconfigPath(name),
+    })),
+  ].sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+/** @returns undefined where there is none, or what is there is none */
+export function certificateOf(machine: Machine, { path }: Held): X509Certificate | undefined {
+  if (!machine.has(path)) return undefined;
+  const text = machine.read(path);
+  try {
+    return new X509Certificate(path.endsWith(".conf") ? Buffer.from(CERT_DATA.exec(text)?.[0] ?? "", "base64") : text);
+  } catch {
+    // kubeadm counts it as missing
+    return undefined;
+  }
+}
+
+/** @throws KubeadmError */
+export async function renew(machine: Machine, cluster: ClusterConfiguration, { path, authority }: Held, old: X509Certificate): Promise<void> {
+  const { cert, key } = await issue(authorityOf(machine, cluster, authority), cluster, {
+    ...subjectOf(partsOf(old).subject),
+    hosts: (old.subjectAltName ?? "").split(", ").flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []),
+    // node calls extended uses keyUsage
+    usages: (["server", "client"] as const).filter((usage) => old.keyUsage?.includes(PURPOSE[`${usage}Auth`])),
+  });
+  if (path.endsWith(".conf")) {
+    machine.write(
+      path,
+      machine.read(path).replace(CERT_DATA, Buffer.from(cert).toString("base64")).replace(KEY_DATA, Buffer.from(key).toString("base64")),
+      0o600,
+    );
+    return;
+  }
+  machine.write(path, cert);
+  machine.write(path.replace(/crt$/, "key"), key, 0o600);
+}

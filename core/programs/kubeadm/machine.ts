@@ -1,0 +1,145 @@
+/** The host as kubeadm has it: its files, its commands, its name and address, and time to wait. */
+import { posix } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { ETCD_RELEASES, VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
+import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../ground/platform/kubernetes-versions.ts";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
+import type { ProgramIo } from "../program.ts";
+
+/** Ends kubeadm, in its own words. */
+export class KubeadmError extends Error {
+  override readonly name = "KubeadmError";
+  readonly code = "kubeadm.failed";
+}
+
+const POLL_MS = 250;
+/** kubeadm waits for minutes without a word. The lab says once what for. */
+const HINT_MS = 15_000;
+
+export class Machine {
+  /** of this kubeadm */
+  readonly version: string;
+  /** the release of etcd that the lab's hosts have */
+  readonly etcd: string;
+  readonly hostname: string;
+  readonly address: string;
+  /** of a dry run: where files go in place of /etc/kubernetes and /var/lib/kubelet */
+  dryFolder: string | undefined;
+
+  constructor(readonly io: ProgramIo) {
+    this.version = io.env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
+    this.etcd = io.env[VERSION_VARIABLE] ?? ETCD_RELEASES["3.6"];
+    this.hostname = (this.has("/etc/hostname") ? this.read("/etc/hostname").trim() : "localhost").toLowerCase();
+    this.address = io.addressBook.resolve({ host: "127.0.0.1", port: 0 }).host;
+  }
+
+  get isDry(): boolean {
+    return this.dryFolder !== undefined;
+  }
+
+  beginDryRun(command: string): void {
+    this.dryFolder = `/etc/kubernetes/tmp/kubeadm-${command}-dryrun${String(Math.random()).slice(2, 11)}`;
+  }
+
+  /** Where a file of the cluster is written in this run. */
+  placed(path: string): string {
+    return this.dryFolder === undefined ? path : path.replace(/^\/(etc\/kubernetes(\/pki|\/manifests)?|var\/lib\/kubelet)(?=\/|$)/, this.dryFolder);
+  }
+
+  say(line: string): void {
+    this.io.stdout.write(`${line}\n`);
+  }
+
+  warn(line: string): void {
+    this.io.stderr.write(`${line}\n`);
+  }
+
+  has(path: string): boolean {
+    return existsSync(this.io.path(this.placed(path))) || existsSync(this.io.path(path));
+  }
+
+  /** @throws the system's error */
+  read(path: string): string {
+    const placed = this.io.path(this.placed(path));
+    return readFileSync(existsSync(placed) ? placed : this.io.path(path), "utf8");
+  }
+
+  write(path: string, text: string, mode = 0o644): void {
+    this.makeFolder(posix.dirname(path));
+    writeFileSync(this.io.path(this.placed(path)), text, { mode });
+  }
+
+  makeFolder(path: string, mode = 0o755): void {
+    mkdirSync(this.io.path(this.placed(path)), { recursive: true, mode });
+  }
+
+  /** Empty where there is no such folder. */
+  entries(folder: string): string[] {
+    return existsSync(this.io.path(folder)) ? readdirSync(this.io.path(folder)) : [];
+  }
+
+  remove(path: string): void {
+    if (!this.isDry) rmSync(this.io.path(path), { recursive: true, force: true });
+  }
+
+  /** @returns what it printed; undefined where it failed */
+  async run(...argv: readonly string[]): Promise<string | undefined> {
+    let out = "";
+    const streams = {
+      stdout: { isTerminal: false, write: (data: Buffer | string) => void (out += data.toString()) },
+      stderr: { isTerminal: false, write: () => undefined },
+    };
+    return (await this.io.spawn?.(argv, {}, streams)) === 0 ? out : undefined;
+  }
+
+  /** Asks the user. @throws KubeadmError where the answer is not yes */
+  async confirm(question: string, refusal: string): Promise<void> {
+    this.io.stdout.write(`${question} [y/N]: `);
+    let answer = "";
+    for await (const chunk of this.io.stdin) if ((answer += chunk.toString()).includes("\n")) break;
+    if (!/^y(es)?$/i.test(answer.split("\n")[0]!.trim())) throw new KubeadmError(refusal);
+  }
+
+  /** Tries until it does not throw. @throws what it threw last */
+  async until<T>(timeoutMs: number, attempt: () => Promise<T>): Promise<T> {
+    const began = performance.now();
+    let hinted = false;
+    for (;;) {
+      try {
+        return await attempt();
+      } catch (error) {
+        const waited = performance.now() - began;
+        if (waited >= timeoutMs) throw error;
+        if (waited > HINT_MS && !hinted)
+          this.warn(`lab: kubeadm tries for ${Math.round(timeoutMs / 1000)} s, and Ctrl-C ends it. So far: ${(error as Error).message}`);
+        hinted ||= waited > HINT_MS;
+      }
+      await pause(POLL_MS, undefined, { signal: this.io.signal });
+    }
+  }
+}
+
+/** Puts words of its own before what goes wrong, as Go's errors.Wrap does. */
+export async function wrapped<T>(words: string, work: Promise<T>): Promise<T> {
+  try {
+    return await work;
+  } catch (error) {
+    if (!isFailure(error)) throw error;
+    throw new KubeadmError(`${words}: ${failureText(error)}`, { cause: error });
+  }
+}
+
+/** Something that a user can be told of, and no defect. */
+export const isFailure = (error: unknown): error is Error => error instanceof Error && "code" in error && error.name !== "AbortError";
+
+const SYSTEM_WORDS: Readonly<Record<string, string>> = {
+  ENOENT: "no such file or directory",
+  EACCES: "permission denied",
+  EISDIR: "is a directory",
+  ENOTDIR: "not a directory",
+};
+
+export function failureText(error: NodeJS.ErrnoException): string {
+  const words = SYSTEM_WORDS[error.code ?? ""];
+  return words === undefined ? error.message : `open ${error.path ?? ""}: ${words}`;
+}

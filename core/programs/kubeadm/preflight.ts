@@ -1,0 +1,127 @@
+/** What is looked at before anything is changed. Each check has the name by which --ignore-preflight-errors knows it. */
+import { once } from "node:events";
+import { connect } from "node:net";
+import { currentUser } from "../../ground/platform/rights/user.ts";
+import { reach } from "./cluster/etcd.ts";
+import { CRI_SOCKET, type NodeConfiguration, type Plan } from "./configuration.ts";
+import { COMPONENTS, manifestPath } from "./files/manifests.ts";
+import { failureText, isFailure, KubeadmError, type Machine } from "./machine.ts";
+
+export interface Check {
+  readonly name: string;
+  /** it never stops anything */
+  readonly warns?: true;
+  /** @returns what is wrong; false: nothing */
+  look(machine: Machine): string | false | Promise<string | false>;
+}
+
+const FORWARDING = "/proc/sys/net/ipv4/ip_forward";
+
+export const ROOT: Check = { name: "IsPrivilegedUser", look: () => currentUser().uid !== 0 && "user is not running as root" };
+
+export const fileAbsent = (path: string): Check => ({
+  name: `FileAvailable-${path.replaceAll("/", "-")}`,
+  look: (machine) => machine.has(path) && `${path} already exists`,
+});
+
+const portFree = (port: number): Check => ({
+  name: `Port-${port}`,
+  async look({ io }) {
+    const socket = connect(io.addressBook.resolve({ host: "127.0.0.1", port }));
+    return once(socket, "connect")
+      .then(
+        () => `Port ${port} is in use`,
+        () => false as const,
+      )
+      .finally(() => socket.destroy());
+  },
+});
+
+export function nodeChecks({ criSocket }: NodeConfiguration): Check[] {
+  const unreachable = `container runtime is not running: failed to create new CRI runtime service: validate service connection: validate CRI v1 runtime API for endpoint "${criSocket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${criSocket.replace("unix://", "")}: connect: no such file or directory"`;
+  return [
+    {
+      name: "CRI",
+      look: async (machine) =>
+        (!CRI_SOCKET.endsWith(criSocket.replace(/^unix:\/\/(\/var)?/, "")) || (await machine.run("systemctl", "is-active", "containerd")) === undefined) &&
+        unreachable,
+    },
+    {
+      name: `FileContent-${FORWARDING.replaceAll("/", "-")}`,
+      look: (machine) => machine.has(FORWARDING) && machine.read(FORWARDING).trim() !== "1" && `${FORWARDING} contents are not set to 1`,
+    },
+    {
+      name: "Swap",
+      warns: true,
+      look: async (machine) =>
+        Boolean(await machine.run("swapon", "--show")) &&
+        "swap is supported for cgroup v2 only. The kubelet must be properly configured to use swap. Please refer to https://kubernetes.io/docs/concepts/architecture/nodes/#swap-memory, or disable swap on the node",
+    },
+    {
+      name: "Service-Kubelet",
+      warns: true,
+      look: async (machine) =>
+        (await machine.run("systemctl", "is-enabled", "kubelet")) === undefined &&
+        "kubelet service is not enabled, please run 'systemctl enable kubelet.service'",
+    },
+    portFree(10_250),
+  ];
+}
+
+export function controlPlaneChecks({ node }: Plan): Check[] {
+  return [...[node.port, 10_259, 10_257].map(portFree), ...[...COMPONENTS, "etcd" as const].map((name) => fileAbsent(manifestPath(name)))];
+}
+
+/** @param hasFiles the certificates for an external etcd are there by now */
+export function etcdChecks({ cluster }: Plan, hasFiles: boolean): Check[] {
+  const { local, external } = cluster.etcd;
+  if (local !== undefined) {
+    const empty: Check = {
+      name: `DirAvailable-${local.dataDir.replaceAll("/", "-")}`,
+      look: (machine) => machine.entries(local.dataDir).length > 0 && `${local.dataDir} is not empty`,
+    };
+    return [portFree(2379), portFree(2380), empty];
+  }
+  if (!hasFiles) return [];
+  const files = [external!.caFile, external!.certFile, external!.keyFile].filter((path) => path !== undefined);
+  return [
+    ...files.map((path): Check => ({ name: "ExternalEtcdClientCertificates", look: (machine) => !machine.has(path) && `${path} doesn't exist` })),
+    ...external!.endpoints.map((url): Check => ({
+      name: "ExternalEtcdVersion",
+      look: (machine) =>
+        reach(machine, cluster, url).then(
+          () => false,
+          (error: unknown) => {
+            if (!isFailure(error)) throw error;
+            return `Get "${url}/version": ${failureText(error)}`;
+          },
+        ),
+    })),
+  ];
+}
+
+/** @throws KubeadmError with all that is wrong */
+export async function runChecks(machine: Machine, checks: readonly Check[], ignored: readonly string[]): Promise<void> {
+  const isIgnored = ({ name }: Check): boolean => ignored.some((one) => ["all", name.toLowerCase()].includes(one.toLowerCase()));
+  let errors = "";
+  for (const check of checks) {
+    const problem = await check.look(machine);
+    if (problem === false) continue;
+    if (check.warns === true || isIgnored(check)) machine.warn(`\t[WARNING ${check.name}]: ${problem}`);
+    else errors += `\t[ERROR ${check.name}]: ${problem}\n`;
+    // nothing else can be looked at
+    if (check === ROOT && errors !== "") break;
+  }
+  if (errors !== "")
+    throw new KubeadmError(
+      `[preflight] Some fatal errors occurred:\n${errors}[preflight] If you know what you are doing, you can make a check non-fatal with \`--ignore-preflight-errors=...\``,
+    );
+}
+
+/** The hosts have all images that there are. */
+export function sayPulling(machine: Machine, who = "preflight"): void {
+  if (machine.isDry) return machine.say(`[${who}] Would pull the required images (like 'kubeadm config images pull')`);
+  machine.say(`[${who}] Pulling images required for setting up a Kubernetes cluster`);
+  machine.say(`[${who}] This might take a minute or two, depending on the speed of your internet connection`);
+  machine.say(`[${who}] You can also perform this action beforehand using 'kubeadm config images pull'`);
+}

@@ -1,0 +1,196 @@
+/** A Plan from --config and the flags over it; v1beta3 is read too, as most guides still have it. */
+import { isIP } from "node:net";
+import { parseAllDocuments } from "yaml";
+import { kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
+import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "../../kubernetes/server/kube-object.ts";
+import type { FlagSet } from "../cobra/flags.ts";
+import {
+  API_VERSION,
+  type Argument,
+  type ClusterConfiguration,
+  DEFAULT_CLUSTER,
+  defaultNode,
+  durationMs,
+  type NodeConfiguration,
+  type Plan,
+} from "./configuration.ts";
+import { KubeadmError, type Machine } from "./machine.ts";
+
+/** The documents of a file by their kinds. */
+export type Documents = Readonly<Partial<Record<string, JsonMap>>>;
+
+const OLD_VERSION = "kubeadm.k8s.io/v1beta3";
+const SHARED = "apiVersion kind dryRun nodeRegistration patches skipPhases timeouts";
+const COMPONENT = "extraArgs extraEnvs extraVolumes";
+/** The fields that there are, of the parts in which people make slips. */
+const FIELDS: Readonly<Record<string, string>> = {
+  InitConfiguration: `${SHARED} bootstrapTokens certificateKey localAPIEndpoint`,
+  JoinConfiguration: `${SHARED} caCertPath controlPlane discovery`,
+  ClusterConfiguration: `apiVersion kind controlPlaneEndpoint featureGates ${Object.keys(DEFAULT_CLUSTER).join(" ")}`,
+  nodeRegistration: "criSocket ignorePreflightErrors imagePullPolicy imagePullSerial kubeletExtraArgs name taints",
+  localAPIEndpoint: "advertiseAddress bindPort",
+  apiServer: `${COMPONENT} certSANs timeoutForControlPlane`,
+  controllerManager: COMPONENT,
+  scheduler: COMPONENT,
+  networking: "dnsDomain podSubnet serviceSubnet",
+  etcd: "external local",
+  local: "dataDir extraArgs extraEnvs imageRepository imageTag peerCertSANs serverCertSANs",
+  external: "caFile certFile endpoints keyFile",
+};
+/** Flags that say nothing of the configuration, and so may stand beside --config. */
+const BESIDE_CONFIG =
+  /^(config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|output|patches|print-join-command|rootfs|skip-.*|upload-certs|v|yes)$/;
+
+function unknownFields(value: unknown, part: string, path: string): string[] {
+  const known = FIELDS[part]?.split(" ");
+  if (known === undefined || !isMap(value)) return [];
+  return Object.entries(value).flatMap(([name, inner]) => (known.includes(name) ? unknownFields(inner, name, `${path}${name}.`) : [`${path}${name}`]));
+}
+
+/** @param strict an unknown field is an error, not a warning @throws KubeadmError */
+export function readDocuments(text: string, warn: (line: string) => void, strict = false): Documents {
+  const found: Record<string, JsonMap> = {};
+  for (const document of parseAllDocuments(text)) {
+    const [error] = document.errors;
+    if (error !== undefined)
+      throw new KubeadmError(`error converting YAML to JSON: yaml: line ${error.linePos?.[0].line ?? 0}: ${error.message.split(/ at line|\n/)[0]!}`);
+    const value: unknown = document.toJS();
+    if (value === null) continue;
+    const [apiVersion, kind] = [textAt(value, "apiVersion"), textAt(value, "kind")];
+    if (!isMap(value) || apiVersion === "" || kind === "")
+      throw new KubeadmError(
+        `invalid configuration for GroupVersionKind ${apiVersion.includes("/") ? apiVersion : `/${apiVersion}`}, Kind=${kind}: kind and apiVersion is mandatory information that must be specified`,
+      );
+    if (kind in found) throw new KubeadmError(`invalid configuration: kind ${JSON.stringify(kind)} is specified twice in YAML file`);
+    if (apiVersion.startsWith("kubeadm.k8s.io/") && apiVersion !== API_VERSION && apiVersion !== OLD_VERSION)
+      throw new KubeadmError(
+        `your configuration file uses an old API spec: "${apiVersion}" (kind: "${kind}"). Please use kubeadm v1.22 instead and run 'kubeadm config migrate --old-config old.yaml --new-config new.yaml', which will write the new, similar spec using a newer API version.`,
+      );
+    if (apiVersion === OLD_VERSION)
+      warn(
+        `your configuration file uses a deprecated API spec: "${apiVersion}" (kind: "${kind}"). Please use 'kubeadm config migrate --old-config old.yaml --new-config new.yaml', which will write the new, similar spec using a newer API version.`,
+      );
+    const unknown = unknownFields(value, kind, "").map((path) => `unknown field ${JSON.stringify(path)}`);
+    const [group, version] = apiVersion.split("/") as [string, string];
+    const complaint = `error unmarshaling configuration schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}: strict decoding error: ${unknown.join(", ")}`;
+    if (unknown.length > 0 && strict) throw new KubeadmError(complaint);
+    if (unknown.length > 0) warn(complaint);
+    found[kind] = withArgumentLists(value, apiVersion === OLD_VERSION, "") as JsonMap;
+  }
+  return found;
+}
+
+/** v1beta3 has flags as a map; v1beta4, where one may stand twice, as a list. Mixing them up is the commonest mistake. */
+function withArgumentLists(value: unknown, isOld: boolean, field: string): unknown {
+  if (!isMap(value)) return value;
+  if (!/^(kubeletE|e)xtraArgs$/.test(field))
+    return Object.fromEntries(Object.entries(value).flatMap(([name, one]) => (one === null ? [] : [[name, withArgumentLists(one, isOld, name)]])));
+  if (!isOld) throw new KubeadmError(`json: cannot unmarshal object into Go struct field ${field} of type []v1beta4.Arg`);
+  return Object.entries(value).map(([name, one]) => ({ name, value: String(one) }));
+}
+
+/** @throws KubeadmError */
+export function documentsOf(machine: Machine, flags: FlagSet, strict = false): Documents {
+  const file = flags.has("config") ? flags.string("config") : "";
+  if (file === "") return {};
+  const mixed = [...flags.names()].filter((name) => flags.changed(name) && !BESIDE_CONFIG.test(name));
+  if (mixed.length > 0) throw new KubeadmError(`can not mix '--config' with arguments [${mixed.sort().join(" ")}]`);
+  if (!machine.has(file)) throw new KubeadmError(`unable to read config from ${JSON.stringify(file)} : open ${file}: no such file or directory`);
+  return readDocuments(
+    machine.read(file),
+    (line) => machine.warn(`W${new Date().toISOString().replace(/^\d+-(\d+)-(\d+)T(.*)Z/, "$1$2 $3000")}       1 common.go:101] ${line}`),
+    strict,
+  );
+}
+
+/** The value of a flag that was given. */
+export const given = (flags: FlagSet, name: string): string | undefined => (flags.has(name) && flags.changed(name) ? flags.string(name) : undefined);
+
+/** @param document a ClusterConfiguration @param own kubeadm's version, which stands for "stable" as nobody can be asked */
+export function clusterOf(document: JsonMap | undefined, own: string): ClusterConfiguration {
+  const { apiVersion: _, kind: __, ...said } = (document ?? {}) as JsonMap & Partial<ClusterConfiguration>;
+  const version = String(said.kubernetesVersion ?? "stable");
+  return {
+    ...DEFAULT_CLUSTER,
+    ...said,
+    kubernetesVersion: /^(stable|latest)/.test(version) ? own : version.replace(/^v?/, "v"),
+    networking: { ...DEFAULT_CLUSTER.networking, ...said.networking },
+    etcd: said.etcd?.external === undefined ? { local: { ...DEFAULT_CLUSTER.etcd.local!, ...said.etcd?.local } } : { external: said.etcd.external },
+  };
+}
+
+/** @param document an InitConfiguration, or a JoinConfiguration */
+export function nodeOf(machine: Machine, flags: FlagSet, document: JsonMap | undefined): NodeConfiguration {
+  const usual = defaultNode(machine.hostname, machine.address);
+  const [registration, own] = [at(document, "nodeRegistration"), at(document, "controlPlane") ?? document];
+  const address = given(flags, "apiserver-advertise-address") ?? textAt(own, "localAPIEndpoint.advertiseAddress");
+  if (address !== "" && isIP(address) === 0) throw new KubeadmError(`couldn't use "${address}" as "apiserver-advertise-address", must be ipv4 or ipv6 address`);
+  const node = {
+    name: given(flags, "node-name") ?? (textAt(registration, "name") || usual.name),
+    address: address === "" || address === "0.0.0.0" ? usual.address : address,
+    port:
+      flags.has("apiserver-bind-port") && flags.changed("apiserver-bind-port")
+        ? flags.int("apiserver-bind-port")
+        : numberAt(own, "localAPIEndpoint.bindPort", usual.port),
+    criSocket: (given(flags, "cri-socket") ?? (textAt(registration, "criSocket") || usual.criSocket)).replace(/^\//, "unix:///"),
+    taints: at(registration, "taints") as JsonMap[] | undefined,
+    kubeletArgs: listAt(registration, "kubeletExtraArgs") as Argument[],
+    ignoredChecks: [
+      ...listAt(registration, "ignorePreflightErrors").map(String),
+      ...(flags.has("ignore-preflight-errors") ? flags.strings("ignore-preflight-errors") : []),
+    ],
+    certificateKey: given(flags, "certificate-key") ?? textAt(own, "certificateKey"),
+    timeouts: { ...usual.timeouts, ...(at(document, "timeouts") as JsonMap | undefined) },
+  };
+  if (node.certificateKey !== "" && !/^[0-9a-f]{64}$/i.test(node.certificateKey))
+    throw new KubeadmError(`certificateKey: Invalid value: "${node.certificateKey}": invalid certificate key size: the key must be an AES key of size 32`);
+  return node;
+}
+
+/** Of `kubeadm init` and its phases. @throws KubeadmError */
+export function planOf(machine: Machine, flags: FlagSet, documents: Documents): Plan {
+  const read = clusterOf(documents["ClusterConfiguration"], machine.version);
+  const defined = (values: Readonly<Record<string, string | undefined>>): Record<string, string> =>
+    Object.fromEntries(Object.entries(values).flatMap(([field, flag]) => (given(flags, flag!) === undefined ? [] : [[field, given(flags, flag!)!]])));
+  const names = flags.has("apiserver-cert-extra-sans") ? flags.strings("apiserver-cert-extra-sans") : [];
+  const over = defined({
+    controlPlaneEndpoint: "control-plane-endpoint",
+    certificatesDir: "cert-dir",
+    imageRepository: "image-repository",
+    kubernetesVersion: "kubernetes-version",
+  });
+  const networking = { ...read.networking, ...defined({ podSubnet: "pod-network-cidr", serviceSubnet: "service-cidr", dnsDomain: "service-dns-domain" }) };
+  const cluster = clusterOf({ ...read, ...over, networking, ...(names.length > 0 && { apiServer: { certSANs: names } }) }, machine.version);
+  check(cluster, machine.version);
+  return { cluster, node: nodeOf(machine, flags, documents["InitConfiguration"]), etcd: machine.etcd };
+}
+
+function check({ kubernetesVersion, networking, controlPlaneEndpoint, etcd, ...rest }: ClusterConfiguration, own: string): void {
+  const refuse = (text: string): never => {
+    throw new KubeadmError(text);
+  };
+  const least = kubernetesMinor(own) - 1;
+  if (Number.isNaN(kubernetesMinor(kubernetesVersion)))
+    refuse(`version "${kubernetesVersion.slice(1)}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`);
+  if (kubernetesMinor(kubernetesVersion) < least)
+    refuse(`this version of kubeadm only supports deploying clusters with the control plane version >= 1.${least}.0. Current version: ${kubernetesVersion}`);
+  for (const field of ["serviceSubnet", "podSubnet"] as const) {
+    const [address = "", bits = ""] = networking[field]?.split(",")[0]!.split("/") ?? ["::", "0"];
+    if (isIP(address) === 0 || !/^\d+$/.test(bits)) refuse(`networking.${field}: Invalid value: "${networking[field]!}": couldn't parse subnet`);
+  }
+  if (controlPlaneEndpoint !== undefined && !/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?(:\d+)?$/.test(controlPlaneEndpoint))
+    refuse(
+      `hostport ${controlPlaneEndpoint}: host '${controlPlaneEndpoint.replace(/:\d+$/, "")}' must be a valid IP address or a valid RFC-1123 DNS subdomain`,
+    );
+  if (etcd.external !== undefined && listAt(etcd.external, "endpoints").length === 0)
+    refuse('etcd.external.endpoints: Invalid value: "": at least one endpoint must be specified');
+  if (!/^(RSA-(2048|3072|4096)|ECDSA-P256)$/.test(rest.encryptionAlgorithm))
+    refuse(
+      `encryptionAlgorithm: Invalid value: "${rest.encryptionAlgorithm}": Invalid encryption algorithm "${rest.encryptionAlgorithm}". Must be one of [ECDSA-P256 RSA-2048 RSA-3072 RSA-4096]`,
+    );
+  try {
+    for (const period of [rest.certificateValidityPeriod, rest.caCertificateValidityPeriod]) durationMs(String(period));
+  } catch (error) {
+    refuse((error as Error).message);
+  }
+}

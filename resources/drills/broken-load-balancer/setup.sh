@@ -1,0 +1,26 @@
+ssh m4 'apt-get install -y haproxy' > /dev/null
+ssh m4 'cat >> /etc/haproxy/haproxy.cfg' <<CFG
+
+frontend kubernetes
+    bind *:6443
+    mode tcp
+    default_backend apiservers
+
+backend apiservers
+    mode tcp
+    option httpchk GET /readyz
+    default-server check check-ssl verify none inter 1s
+    server m1 {{m1.address}}:6443
+    server m2 {{m2.address}}:6443
+    server m3 {{m3.address}}:6443
+CFG
+case {{cause}} in
+  mode) ssh m4 'sed -i "s/^    mode tcp/    mode http/" /etc/haproxy/haproxy.cfg' ;;
+  port) ssh m4 'sed -i "/^    server/s/:6443/:6433/" /etc/haproxy/haproxy.cfg' ;;
+  check) ssh m4 'sed -i "s#/readyz#/ready#" /etc/haproxy/haproxy.cfg' ;;
+  keyword) ssh m4 'sed -i s/default_backend/default-backend/ /etc/haproxy/haproxy.cfg' ;;
+esac
+ssh m4 systemctl restart haproxy 2> /dev/null || true
+echo '{{m4.address}} kubernetes' >> /etc/hosts
+sed -i 's#server: .*#server: https://kubernetes:6443#' ~/.kube/config
+while kubectl get --raw /readyz > /dev/null 2>&1; do sleep 0.2; done

@@ -1,0 +1,7 @@
+# title: One control plane first; the load balancer can come later
+# fails: members because /1/
+# fails: endpoint because /kubelet\.conf/
+# costs: Without an endpoint the cluster is m1's address for good. kubeadm refuses every further control plane.
+kubeadm init --upload-certs | tee init.txt
+key=$(grep -A1 'Using certificate key' init.txt | tail -1)
+ssh m2 "$(kubeadm token create --print-join-command --certificate-key $key)" || true

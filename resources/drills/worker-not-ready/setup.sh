@@ -1,0 +1,9 @@
+ssh m2 'rm /etc/kubernetes/admin.conf /root/.kube/config; kubeadm reset -f; systemctl enable kubelet' > /dev/null 2>&1
+ssh m2 "$(kubeadm token create --print-join-command)" > /dev/null
+case {{cause}} in
+  swap) ssh m2 'echo "/swapfile none swap sw 0 0" >> /etc/fstab; swapon -a' ;;
+  runtime) ssh m2 systemctl disable --now containerd 2> /dev/null ;;
+  authority) ssh m2 'sed -i s/ca.crt/cluster-ca.crt/ /var/lib/kubelet/config.yaml' ;;
+  unit) ssh m2 'sed -i s#/usr/bin/kubelet#/usr/local/bin/kubelet# /usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf; systemctl daemon-reload' ;;
+esac
+ssh m2 systemctl restart kubelet 2> /dev/null || true
