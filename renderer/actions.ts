@@ -6,6 +6,7 @@ import { printableKey } from "./derive/bytes.ts";
 import { sidesOf } from "./derive/partition.ts";
 import { damageActions } from "./fault-actions.ts";
 import { paneActions } from "./pane-actions.ts";
+import { partActions } from "./part-actions.ts";
 import { drillActions } from "./drill-actions.ts";
 import { labActions, ownLabActions } from "./lab-actions.ts";
 import { rewindActions } from "./rewind/actions.ts";
@@ -150,6 +151,7 @@ export function memberActions(member: MemberView): Action[] {
           run: () => act(t.powerOffOf(host), "fault.power", { host }),
         }
       : { id: `power-${host}`, label: t.powerOnOf(host), short: t.powerOn, icon: "power", blocked: offlineOr(""), run: () => undoFault(power) },
+    ...partActions(host),
     ...damageActions(member),
   ];
 }

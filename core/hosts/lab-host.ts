@@ -44,6 +44,8 @@ import type { Owners } from "../ground/platform/rights/owners.ts";
 import { openOwners } from "./files/host-owners.ts";
 import { PretendedProcess } from "./kubelet/pretended-process.ts";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../ground/platform/etcd-versions.ts";
+import { HostParts } from "./control-plane/host-parts.ts";
+import type { PartName } from "../lab/contract/parts.ts";
 
 export interface LabHostOptions {
   /** the lab's folder */
@@ -93,6 +95,7 @@ export class LabHostMachine implements ShellHost {
   readonly memberLog: Journal;
   /** undefined on systemd's hosts */
   readonly kubeadm: KubeadmHost | undefined;
+  readonly parts: HostParts;
   private etcd: EtcdService | undefined;
   private state: ProcessState = "stopped";
   private stateSince: number;
@@ -141,6 +144,7 @@ export class LabHostMachine implements ShellHost {
     });
     this.memberLog = options.plan.flavour === "kubeadm" ? new Journal(join(folder, "journal", `${own.host}.etcd.jsonl`), clock) : this.journal;
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
+    this.parts = new HostParts(own.host, this.files, this.services, this.kubeadm?.runtime);
     this.way = accessOf(own, this.unitSettings(), this.files);
     this.bare = options.plan.spare && !this.services.has("etcd.service");
   }
@@ -382,6 +386,12 @@ export class LabHostMachine implements ShellHost {
     await this.startMember();
   }
 
+  /** @throws UnitError */
+  async turnPart(part: PartName, on: boolean): Promise<void> {
+    if (this.off) throw new UnitError(1, `${this.name} is switched off`);
+    await this.parts.turn(part, on);
+  }
+
   get containers(): KubeadmHost["desk"] | undefined {
     return this.kubeadm?.desk;
   }
@@ -408,7 +418,11 @@ export class LabHostMachine implements ShellHost {
       addressBook: this.addressBook,
       clock: this.options.clock,
       startProgram: (...start) => this.startInContainer(...start),
-      onMemberLine: (text) => this.memberLog.add("etcd.service", this.etcd?.pid ?? 0, text),
+      onLine: (container, text) => {
+        if (container === "etcd") this.memberLog.add("etcd.service", this.etcd?.pid ?? 0, text);
+        else if (this.parts.hear(container, text)) this.options.onChange();
+      },
+      onChange: () => this.options.onChange(),
       memberRuns: () => this.memberRuns,
       runs: (unit) =>
         this.services

@@ -50,6 +50,8 @@ const handlers: Handlers = {
   // a member without a quorum takes long to be ready; the window sees by itself when it is
   "member.start": (lab, { host }) => started(lab.machine(host).startMember()),
   "member.restart": (lab, { host }) => started(lab.machine(host).restartMember()),
+  "part.turn": (lab, { host, part, on }) => started(lab.machine(host).turnPart(part, on)),
+  "fault.part": (lab, { host, part }) => lab.faults.misconfigure(host, part),
   "fault.link": (lab, { from, to, kind, amount }) => lab.faults.link(from, to, kind, amount),
   "fault.disk": (lab, { host, kind, amount }) => lab.faults.disk(host, kind, amount),
   "fault.isolate": (lab, { host }) => done(lab.faults.isolate(host)),

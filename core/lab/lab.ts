@@ -13,12 +13,10 @@ import { type ChangesFrame, CommandError, type LabHost } from "./contract/host.t
 import type { CommandName } from "./contract/protocol.ts";
 import { KeyBook } from "./contract/key-book.ts";
 import { RECORDING_MS_MAX } from "./contract/recording.ts";
-import type { LabState, ProcessState, RaftView, ServiceView, TimelineEvent } from "./contract/state.ts";
-import type { LoadedUnit } from "../hosts/units/service-manager.ts";
+import type { LabState, ProcessState, RaftView, TimelineEvent } from "./contract/state.ts";
 import { DataDir } from "./disk/data-dir.ts";
 import { renewCertificates } from "../hosts/certificate-renewal.ts";
 import { HostChannel } from "../hosts/host-channel.ts";
-import { UNIT_FOLDER } from "../hosts/host-files.ts";
 import { Keys } from "./keys/keys.ts";
 import { LabFaults, type Note } from "./faults/lab-faults.ts";
 import { type LabFile, lockLab, readLabFile, shapeOf, writeLabFile } from "./library/lab-file.ts";
@@ -43,6 +41,7 @@ import { Observation } from "./observed/observation.ts";
 import { refuseLaterSideFiles } from "./side-files.ts";
 import { Snapshots } from "./snapshots/snapshots.ts";
 import { Telemetry, type TelemetryEvents } from "./observed/telemetry.ts";
+import { partNotes } from "./observed/part-notes.ts";
 
 export interface LabOptions {
   readonly folder: string;
@@ -253,6 +252,7 @@ export class Lab implements LabHost, CommandedLab {
       client: () => this.keys.connection,
       answer: (call) => this.keys.answer(call),
       wayOfRevision: (revision, key) => this.seen.ways.ofRevision(revision, key),
+      onNote: (note) => this.note(note),
       onChange: (apiservers, requests) => feed.pass({ type: "kubernetes", apiservers, requests }),
     });
     this.logs = new MemberLogs((host, lines, missed) => feed.pass({ type: "journal", host, lines, missed }));
@@ -484,9 +484,9 @@ export class Lab implements LabHost, CommandedLab {
   private tellServices(): void {
     this.servicesTimer ??= this.options.clock.after(0, () => {
       this.servicesTimer = undefined;
-      // cron and its like are part of every host and no news
-      const own = (host: LabHostMachine) => host.services.loaded().filter((unit) => unit.file.startsWith(`${UNIT_FOLDER}/`) || unit.name === "kubelet.service");
-      const services = this.hosts.flatMap((host) => own(host).map((unit) => serviceView(host.name, unit)));
+      if (this.closing !== undefined) return;
+      const services = this.hosts.flatMap((host) => host.parts.views());
+      for (const note of partNotes(this.seen.feed.state.services, services)) this.note(note);
       this.seen.feed.setServices(services);
     });
   }
@@ -512,11 +512,6 @@ export class Lab implements LabHost, CommandedLab {
       memory: this.memory,
     };
   }
-}
-
-function serviceView(host: string, unit: LoadedUnit): ServiceView {
-  const active = unit.activity === "deactivating" ? "inactive" : unit.activity;
-  return { host, name: unit.name.replace(/\.service$/, ""), active, detail: unit.statusText !== "" ? unit.statusText : unit.substate };
 }
 
 function emptyState(options: LabOptions, name: string): LabState {

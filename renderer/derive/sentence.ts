@@ -2,6 +2,7 @@
 import type { DisconnectReason } from "../../core/lab/contract/protocol.ts";
 import type { LabState, MemberView } from "../../core/lab/contract/state.ts";
 import { text } from "../text/index.ts";
+import { troubleOf } from "./control-plane.ts";
 import { clock } from "./format.ts";
 import { isLive } from "./member-look.ts";
 
@@ -71,6 +72,8 @@ export function sentenceOf(state: LabState | null, connected: boolean, reason: D
   if (state === null) return { first: t.connecting, rest: t.connectingRest, tone: "plain" };
   if (state.members.length === 0) return { first: t.empty, rest: t.emptyRest, tone: "plain" };
   const standing = standingOf(state);
+  if (standing.members === 0 && state.services.some(({ name }) => name === "kubelet"))
+    return { first: t.bareKubeadm, rest: t.bareKubeadmRest(state.members.length), tone: "plain" };
   if (standing.members === 0) return { first: t.bare, rest: t.bareRest(state.members.length), tone: "plain" };
   if (standing.leader !== null) {
     const raft = standing.leader.raft;
@@ -82,6 +85,13 @@ export function sentenceOf(state: LabState | null, connected: boolean, reason: D
     const term = raft?.term ?? 0;
     const leads = full === undefined ? t.leads(standing.leader.host, term) : t.readOnly(standing.leader.host, term, full.host);
     const whole = standing.serving === standing.members && full === undefined;
+    const trouble = full === undefined ? troubleOf(state.services) : undefined;
+    if (trouble !== undefined)
+      return {
+        first: t.serve(standing.serving, standing.members),
+        rest: `${trouble.words} ${whole ? t.etcdLeads(standing.leader.host, term) : t.spare(spare)}`,
+        tone: trouble.tone,
+      };
     return { first: t.serve(standing.serving, standing.members), rest: `${leads} ${t.spare(spare)}`, tone: whole ? "good" : "warn" };
   }
   const names = standing.running.map((member) => member.host);

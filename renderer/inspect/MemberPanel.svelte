@@ -1,5 +1,6 @@
 <!-- A member: what it says of itself, what can be done to it, its links in both directions, its services. -->
 <script lang="ts">
+  import { LEADS } from "../../core/lab/contract/parts.ts";
   import type { MemberView } from "../../core/lab/contract/state.ts";
   import { linkActions, memberActions, memberMenu, openMemberPage } from "../actions.ts";
   import { count, milliseconds, size } from "../derive/format.ts";
@@ -74,7 +75,7 @@
   <dt>{t.clientUrl}</dt><dd class="mono">{member.clientUrl}</dd>
   <dt>{t.id}</dt><dd class="mono">{member.id === "" ? t.unknown : member.id}</dd>
   {#if member.pid !== null}<dt>{t.pid}</dt><dd class="mono">{member.pid}</dd>{/if}
-  {#each services as service (service.name)}<dt class="nowrap">{service.name}</dt><dd class={service.active === "failed" ? "bad" : service.active === "active" ? "" : "muted"}>{service.active}</dd>{/each}
+  {#each services as service (service.name)}<dt class="nowrap">{service.name}</dt><dd class={service.active === "failed" ? "bad" : service.active === "active" ? "" : "muted"} title={service.detail}>{service.detail === LEADS ? `${service.active}, ${LEADS}` : service.active}</dd>{/each}
 </dl>
 {#if raft !== null && raft.alarms.length > 0}<p class="failure bad small">{t.alarms}: {raft.alarms.join(", ")}</p>{/if}
 {#if others.length > 0}

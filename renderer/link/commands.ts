@@ -18,6 +18,7 @@ const LONG: ReadonlySet<CommandName> = new Set<CommandName>([
   "snapshots.inspect",
   "drill.leave",
   "drill.again",
+  "drill.exam.end",
   "drill.check",
 ]);
 

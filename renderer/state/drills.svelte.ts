@@ -2,7 +2,7 @@
  * Drills as this window knows them: the catalogue, and the one that runs, followed by asking with the version that is known.
  * Nothing is asked before somebody opens drills or the window shows the lab of one.
  */
-import type { DrillSummary, DrillView } from "../../core/lab/contract/drills.ts";
+import type { DrillSummary, DrillView, ExamView } from "../../core/lab/contract/drills.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { LabsStore } from "./labs.svelte.ts";
 import { keep, kept } from "./tab-storage.ts";
@@ -22,6 +22,7 @@ export class DrillsStore {
   absent = $state(false);
   /** the drill that runs; undefined: not asked yet */
   drill = $state.raw<DrillView | null | undefined>(undefined);
+  exam = $state.raw<ExamView | null>(null);
   /** chosen in the catalogue */
   chosen = $state("");
   /** somebody asked to leave it; the pane or the view asks once more */
@@ -38,6 +39,12 @@ export class DrillsStore {
     this.#lab = lab;
     this.#labs = labs;
     if (kept(BEGUN) !== "") this.follow();
+  }
+
+  /** On the exam's clock, at this wall time. */
+  examLeftMs(now: number): number {
+    const { exam } = this;
+    return exam === null ? 0 : exam.leftMs - (exam.runsSince === null ? 0 : now - exam.runsSince);
   }
 
   /** From now on this window knows of the drill that runs. */
@@ -94,11 +101,14 @@ export class DrillsStore {
   async #ask(): Promise<void> {
     for (;;) {
       try {
-        const { version, drill } = await this.#lab.call("drill.now", { after: this.#version });
+        const { version, drill, exam } = await this.#lab.call("drill.now", { after: this.#version });
         const over = drill?.phase === "over" && this.drill?.phase !== "over";
         this.#version = version;
         this.drill = drill;
+        this.exam = exam;
         if (over) void this.load();
+        // a task of an exam has no debrief to stay for
+        if (over && exam !== null) await this.leave();
         if (drill?.phase === "open" && kept(BEGUN) === drill.id && !this.shown && !this.#entering) {
           this.#entering = true;
           await this.enter(drill.id).finally(() => (this.#entering = false));

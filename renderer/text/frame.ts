@@ -2,6 +2,7 @@
 import type { FaultKind, MessageMark, ProcessState, Role } from "../../core/lab/contract/state.ts";
 import type { HostFaultKind } from "../../core/lab/contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../core/lab/contract/link-faults/index.ts";
+import { PART_WORDS, type PartName } from "../../core/lab/contract/parts.ts";
 import type { FaultRow } from "../derive/fault-rows.ts";
 import { count, milliseconds } from "../derive/format.ts";
 import { labsText } from "./labs.ts";
@@ -28,6 +29,18 @@ export const frameText = {
     emptyRest: "Start a lab with members to see a quorum here.",
     bare: "No etcd yet.",
     bareRest: (hosts: number) => `${plural(hosts, "host")} ${hosts === 1 ? "waits" : "wait"} for it: set it up in the terminal; its programs lie in /root.`,
+    bareKubeadm: "No cluster yet.",
+    bareKubeadmRest: (hosts: number) =>
+      `${plural(hosts, "host")} ${hosts === 1 ? "has" : "have"} kubeadm and a kubelet: begin with kubeadm init in the terminal.`,
+    etcdLeads: (leader: string, term: number) => `In etcd ${leader} leads term ${term}.`,
+    noApiserver: "No API server runs: kubectl is refused; pods go on as they are.",
+    noBalancer: (balancers: readonly string[], servers: readonly string[]) =>
+      `The load balancer on ${list(balancers)} is down: kubectl through it is refused; API servers run on ${list(servers)}.`,
+    noControllers: "No controller manager runs: deployments do not scale, lost nodes go unnoticed.",
+    noScheduler: "No scheduler runs: new pods stay Pending.",
+    apiserverDown: (down: readonly string[], up: readonly string[], balanced: boolean) =>
+      `The API server is down on ${list(down)}; it runs on ${list(up)}${balanced ? ", behind the load balancer" : ""}.`,
+    partDown: (part: PartName, hosts: readonly string[]) => `The ${PART_WORDS[part]} is down on ${list(hosts)}.`,
     starting: "The cluster starts.",
     startingRest: (running: number, all: number) => `${running} of ${all} members run; the first election follows.`,
     serve: (serving: number, all: number) => `${serving} of ${plural(all, "member")} ${serving === 1 ? "serves" : "serve"}.`,
@@ -148,6 +161,7 @@ export const frameText = {
       "slow-motion": "slow",
       "step-mode": "by hand",
       "powered-off": "off",
+      misconfigured: "setting",
     } satisfies Record<Exclude<FaultKind, LinkFaultKind | HostFaultKind>, string>,
   },
   roles: {
@@ -182,6 +196,9 @@ export const frameText = {
     resumeOf: (host: string) => `Continue ${host}`,
     stopOf: (host: string) => `Stop ${host}`,
     startOf: (host: string) => `Start ${host}`,
+    stopPart: (part: string, host: string) => `Stop the ${part} of ${host}`,
+    startPart: (part: string, host: string) => `Start the ${part} of ${host}`,
+    misconfigurePart: (part: string, host: string) => `Misconfigure the ${part} of ${host}`,
     restartOf: (host: string) => `Restart ${host}`,
     isolateOf: (host: string) => `Isolate ${host} from all others`,
     joinOf: (host: string) => `Rejoin ${host}: undo its cuts`,

@@ -77,6 +77,9 @@ export const kubernetesText = {
   revisions: (revisions: readonly number[]) =>
     revisions.length === 0 ? "read" : revisions.length === 1 ? `r${count(revisions[0]!)}` : `r${count(revisions[0]!)} to r${count(revisions.at(-1)!)}`,
   failures: (n: number) => `${plural(n, "refusal")}`,
+  knownAs: (user: string) => `authenticated as ${user}`,
+  allowed: "authorized",
+  admitted: "changed by admission",
   onHost: (host: string) => `API server ${host}`,
 
   followTitle: "Where it went",

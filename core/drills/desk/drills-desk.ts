@@ -11,6 +11,7 @@ import { overviewCsv, overviewMarkdown, parseProgress, type Progress, ProgressEr
 import { toHtml, toMarkdown } from "../run/debrief.ts";
 import { type DrillLabOptions, DrillSeat, type Prepare } from "./seat.ts";
 import { brokenSummary, summaryOf } from "./views.ts";
+import { Exam } from "../exam/exam.ts";
 
 export interface DrillsDeskOptions {
   readonly library: DrillLibrary;
@@ -32,10 +33,11 @@ type Reply<K extends keyof DrillCommands> = DrillCommands[K]["reply"];
 
 export class DrillsDesk implements DrillsHost {
   private seat: DrillSeat | undefined;
+  private exam: Exam | undefined;
   private count = 0;
   private version = 1;
   /** the drill as it was told with this version, to tell only what is new */
-  private told = "null";
+  private told = "[null,null]";
   private readonly waiting = new Set<() => void>();
   /** starts and ends, one after the other */
   private queue: Promise<unknown> = Promise.resolve();
@@ -61,7 +63,7 @@ export class DrillsDesk implements DrillsHost {
         });
       }
       case "drill.hint": {
-        const hint = this.openRun.hint() ?? null;
+        const hint = this.exam === undefined ? (this.openRun.hint() ?? null) : null;
         this.changed();
         return { hint } satisfies Reply<"drill.hint">;
       }
@@ -86,6 +88,18 @@ export class DrillsDesk implements DrillsHost {
           return this.begin(again, seed);
         });
       }
+      case "drill.exam":
+        return this.inTurn(() => Promise.resolve(this.drawExam(args as Args<"drill.exam">)));
+      case "drill.exam.end":
+        return this.inTurn(async () => {
+          if (this.exam === undefined) return null;
+          const wasOver = this.exam.isOver;
+          await this.leave();
+          if (wasOver) this.exam = undefined;
+          else this.exam.handIn();
+          this.changed();
+          return null;
+        });
       case "drill.export":
         return this.export((args as Args<"drill.export">).format);
     }
@@ -114,14 +128,31 @@ export class DrillsDesk implements DrillsHost {
     return run;
   }
 
+  private drawExam(wish: Args<"drill.exam">): null {
+    if (this.seat !== undefined) throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
+    if (this.exam?.isOver === false) throw new CommandError("drill-running", "an exam is not handed in yet");
+    try {
+      this.exam = new Exam(this.options.library.sound(), { ...wish, seed: wish.seed || this.options.drawSeed() });
+    } catch (error) {
+      throw error instanceof RangeError ? new CommandError("bad-argument", error.message, { cause: error }) : error;
+    }
+    this.changed();
+    return null;
+  }
+
   private begin(name: string, seed: number): Reply<"drill.start"> {
     const { library, lab, record, prepare, drawSeed } = this.options;
     if (!library.names().includes(name)) throw new CommandError("unknown-drill", `no drill is called ${name}`);
+    if (this.exam?.isOver === true) this.exam = undefined;
+    const task = this.exam?.waiting(name);
+    if (this.exam !== undefined && task === undefined)
+      throw new CommandError("drill-running", `an exam is not handed in yet, and ${name} is none of its open tasks`);
     const id = `drill~${++this.count}`;
     this.seat = new DrillSeat({
       id,
       name,
-      seed: seed === 0 ? drawSeed() : seed,
+      seed: task?.seed ?? (seed === 0 ? drawSeed() : seed),
+      exam: this.exam,
       library,
       lab,
       otherBlocks: this.door.takenBlocks(),
@@ -202,11 +233,11 @@ export class DrillsDesk implements DrillsHost {
         this.waiting.add(done);
       });
     }
-    return { version: this.version, drill: this.seat?.view ?? null };
+    return { version: this.version, drill: this.seat?.view ?? null, exam: this.exam?.view ?? null };
   }
 
   private changed(): void {
-    const text = JSON.stringify(this.seat?.view ?? null);
+    const text = JSON.stringify([this.seat?.view, this.exam?.view]);
     if (text === this.told) return;
     this.told = text;
     this.version++;

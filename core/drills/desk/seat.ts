@@ -13,6 +13,8 @@ import type { DrillRun, DrillRunOptions } from "../run/drill-run.ts";
 import type { Report } from "../run/report.ts";
 import { DANGER_COSTS, HINT_COSTS } from "../run/score.ts";
 import { checkOf, figuresOf, reportOf } from "./views.ts";
+import type { Timer } from "../../ground/platform/clock.ts";
+import type { Exam } from "../exam/exam.ts";
 
 /** What the desk uses of a run. */
 export type Running = Pick<
@@ -22,7 +24,7 @@ export type Running = Pick<
 export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise<Running>;
 
 /** What labs of drills are made with, whichever drill it is. */
-export type DrillLabOptions = Omit<DrillRunOptions, "library" | "name" | "seed" | "folder" | "labId" | "otherBlocks" | "onStep">;
+export type DrillLabOptions = Omit<DrillRunOptions, "library" | "name" | "seed" | "folder" | "labId" | "otherBlocks" | "onStep" | "exam">;
 
 export interface SeatOptions {
   readonly id: string;
@@ -32,6 +34,8 @@ export interface SeatOptions {
   readonly lab: DrillLabOptions;
   readonly otherBlocks: ReadonlySet<number>;
   readonly prepare: Prepare;
+  /** whose task it is */
+  readonly exam: Exam | undefined;
   /** the learner's record */
   readonly record: { readonly file: string; readonly learner: string };
   readonly onChange: () => void;
@@ -50,6 +54,9 @@ export class DrillSeat {
   private current: Running | undefined;
   private result: { readonly report: Report; readonly notKept: string } | undefined;
   private readonly beginning: Promise<void>;
+  /** of an exam: ends the task when the time is up */
+  private timer: Timer | undefined;
+  private endedAt: number | undefined;
   private closing: Promise<void> | undefined;
 
   /** @throws DrillFormatError when the folder is none of a drill: before anything is made */
@@ -67,12 +74,13 @@ export class DrillSeat {
     return this.current;
   }
   get report(): Report | undefined {
-    return this.result?.report;
+    return this.options.exam === undefined ? this.result?.report : undefined;
   }
 
   get view(): DrillView {
     const { drill, current: run } = this;
     const hints = run?.hints ?? [];
+    const secret = this.options.exam !== undefined;
     return {
       id: this.options.id,
       name: drill.name,
@@ -89,13 +97,14 @@ export class DrillSeat {
       why: drill.why,
       task: drill.task,
       writes: drill.writes > 0,
-      checks: run === undefined ? drill.checks.map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null })) : run.checks.map(checkOf),
+      checks:
+        run === undefined || secret ? drill.checks.map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null })) : run.checks.map(checkOf),
       hints,
-      hintsLeft: drill.hints.length - hints.length,
+      hintsLeft: secret ? 0 : drill.hints.length - hints.length,
       hintCosts: HINT_COSTS,
       dangerCosts: DANGER_COSTS,
       figures: run === undefined ? NO_FIGURES : figuresOf(run),
-      report: this.result === undefined ? null : reportOf(this.result.report, this.result.notKept),
+      report: this.result === undefined || secret ? null : reportOf(this.result.report, this.result.notKept),
     };
   }
 
@@ -106,17 +115,22 @@ export class DrillSeat {
   }
 
   private async begin(): Promise<void> {
-    const { name, seed, library, lab, otherBlocks, prepare, onChange, id } = this.options;
+    const { name, seed, library, lab, otherBlocks, prepare, onChange, id, exam } = this.options;
     const onStep = (step: SetupStep): void => {
       this.steps.push({ step, at: lab.clock.now() });
       onChange();
     };
     try {
-      const run = await prepare({ ...lab, library, name, seed, folder: this.folder, labId: id, otherBlocks, onStep }, this.stop.signal);
+      const run = await prepare(
+        { ...lab, library, name, seed, folder: this.folder, labId: id, otherBlocks, onStep, exam: exam !== undefined },
+        this.stop.signal,
+      );
       this.current = run;
       this.drill = run.drill;
       if (this.stop.signal.aborted) return;
       this.phase = "open";
+      // `looked` hears of the end, and of how it comes out
+      if (exam !== undefined) this.timer = lab.clock.after(exam.begin(name, run.startedAt), () => void run.finish().catch(() => undefined));
       run.onChange(() => this.looked(run));
       this.looked(run);
     } catch (error) {
@@ -131,6 +145,7 @@ export class DrillSeat {
     // `drill finish` may have been typed in a shell
     if (run.isEnding && this.phase === "open") {
       this.phase = "ending";
+      this.endedAt = this.options.lab.clock.now();
       run.finish().then(
         (report) => this.over(report),
         (error: unknown) => {
@@ -153,6 +168,7 @@ export class DrillSeat {
       notKept = error instanceof Error ? error.message : String(error);
     }
     this.result = { report, notKept };
+    this.options.exam?.end(this.endedAt!, report);
     this.phase = "over";
     this.options.onChange();
   }
@@ -160,6 +176,8 @@ export class DrillSeat {
   private async end(): Promise<void> {
     this.stop.abort("SIGTERM");
     await this.beginning;
+    this.timer?.cancel();
+    this.options.exam?.end(this.endedAt ?? this.options.lab.clock.now(), undefined);
     await this.current?.close();
     rmSync(this.folder, { recursive: true, force: true });
   }

@@ -60,6 +60,18 @@ export class DrillLibrary {
     return drill;
   }
 
+  /** All that can be read. */
+  sound(): Drill[] {
+    return this.names().flatMap((name) => {
+      try {
+        return [this.read(name, 1)];
+      } catch (error) {
+        if (error instanceof DrillFormatError || error instanceof RangeError) return [];
+        throw error;
+      }
+    });
+  }
+
   needs(name: string): DrillNeeds {
     return needsOf(this.files(name));
   }

@@ -5,6 +5,7 @@ import { checkKinds, type CheckSpec } from "../checks/evaluate.ts";
 import { readChaos } from "./chaos-spec.ts";
 import { DANGERS, type DangerName, type Drill, type DrillFlavour, type DrillNeeds, type HostPath, type Problem, type Solution } from "./drill.ts";
 import { draw, type Place, placeValues, readVariables, samplePlaces, substitute, type VariableTable } from "./variables.ts";
+import { DRILL_TOPICS } from "../../lab/contract/drills.ts";
 
 /** Name of the folder and texts by file name. */
 export interface DrillFiles {
@@ -20,7 +21,7 @@ export interface ReadResult {
 const TEXT = "drill.md";
 const CHECKS = "checks.yaml";
 const SECTIONS = ["Why", "Task", "Hints", "Debrief", "Links"] as const;
-const FRONT = ["title", "level", "minutes", "flavour", "needs", "host", "writes", "allow", "keep", "vars", "chaos"];
+const FRONT = ["title", "level", "topic", "minutes", "flavour", "needs", "host", "writes", "allow", "keep", "vars", "chaos"];
 const KNOWN_FILE = /^(drill\.md|checks\.yaml|before\.sh|setup\.sh|reference\.sh|wrong-\d+\.sh)$/;
 const NEEDS = ["hosts", "members", "tls", "kubernetes"];
 const HOSTS_MAX = 9;
@@ -162,6 +163,8 @@ function readHead(head: Readonly<Record<string, unknown>>, hosts: readonly strin
   if (head.minutes === undefined) say("minutes is missing");
   if (head.flavour !== undefined && head.flavour !== "systemd" && head.flavour !== "kubeadm")
     say(`flavour ${String(head.flavour)} is not known; there are systemd and kubeadm`);
+  const topic = DRILL_TOPICS.find((one) => one === head.topic) ?? ("" as const);
+  if (head.topic !== undefined && topic === "") say(`topic is one of ${DRILL_TOPICS.join(", ")}`);
   const host = String(head.host ?? "m1");
   if (!hosts.includes(host)) say(`host is one of ${hosts.join(", ")}`);
   const allow = list("allow");
@@ -175,6 +178,7 @@ function readHead(head: Readonly<Record<string, unknown>>, hosts: readonly strin
   return {
     title: String(head.title ?? ""),
     level: whole("level", 1, 1, 5),
+    topic,
     minutes: whole("minutes", 5, 1, 240),
     host,
     writes: whole("writes", WRITES, 0, 50),

@@ -28,6 +28,10 @@ export function drillProgram(current: () => DrillRun | undefined): Program {
       io.stderr.write("drill: none runs in this lab\n");
       return 1;
     }
+    if (run.isExam && ["check", "hint", "score"].includes(verb)) {
+      io.stderr.write(`drill: there is no ${verb} in an exam; drill finish hands the task in\n`);
+      return 1;
+    }
     const code = await asked(run, verb, io);
     if (code !== undefined) return code;
     if (run.state !== "set-up" || !(verb in setupVerbs)) {

@@ -37,6 +37,8 @@ export interface DrillRunOptions {
   readonly otherBlocks?: ReadonlySet<number>;
   /** told when a part of the set-up begins */
   readonly onStep?: (step: SetupStep) => void;
+  /** it is a task of an exam: its shell tells of no check and gives no hint */
+  readonly exam?: boolean;
   readonly version: string;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;
@@ -198,6 +200,10 @@ export class DrillRun {
     this.looking = this.looking.then(() => this.lookAt(this.drill.checks.map((check) => check.id)));
     await this.looking;
     return this.checks;
+  }
+
+  get isExam(): boolean {
+    return this.options.exam === true;
   }
 
   /** The next hint; undefined when there is none left. */

@@ -46,6 +46,8 @@ export interface Container {
   readonly process: RunningService;
   /** undefined while it runs */
   end: ContainerEnd | undefined;
+  /** it was asked to end */
+  stopped: boolean;
   /** resolves after `end` is known */
   readonly ended: Promise<void>;
 }
@@ -82,6 +84,8 @@ export interface RuntimeOptions {
   readonly startProgram: StartInContainer;
   /** a line of a container's log */
   readonly onLine: (container: string, text: string) => void;
+  /** a container has begun or ended, or a pod is no longer wanted */
+  readonly onChange?: () => void;
 }
 
 export class ContainerRuntime {
@@ -193,6 +197,7 @@ export class ContainerRuntime {
       startedAt,
       process: running,
       end: undefined,
+      stopped: false,
       ended,
     };
     this.all.unshift(container);
@@ -203,18 +208,24 @@ export class ContainerRuntime {
       container.end = { at: clock.now(), ...exitOf(end) };
       sawEnd();
       for (const listener of this.listeners) listener(container);
+      this.options.onChange?.();
     });
+    this.options.onChange?.();
     return container;
   }
 
   async stop(container: Container, graceMs: number): Promise<void> {
-    if (container.end === undefined) container.process.stop(graceMs);
+    if (container.end === undefined) {
+      container.stopped = true;
+      container.process.stop(graceMs);
+    }
     await container.ended;
   }
 
   async stopSandbox(sandbox: Sandbox, graceMs: number): Promise<void> {
     await Promise.all(this.all.filter((one) => one.sandbox === sandbox).map((one) => this.stop(one, graceMs)));
     sandbox.ready = false;
+    this.options.onChange?.();
   }
 
   /** Of a container that has ended. */

@@ -12,7 +12,7 @@ import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-la
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService } from "../units/service-runner.ts";
 import { type ContainerHost, LabContainerDesk } from "./container-desk.ts";
-import { ContainerRuntime, type StartInContainer } from "./container-runtime.ts";
+import { ContainerRuntime, type RuntimeOptions, type StartInContainer } from "./container-runtime.ts";
 import { KUBELET_CONFIG } from "../../programs/kubeadm/files/kubelet.ts";
 import { manifestPath } from "../../programs/kubeadm/files/manifests.ts";
 import { Packages } from "../shell/packages.ts";
@@ -36,8 +36,9 @@ export interface KubeadmHostOptions {
   readonly addressBook: HostAddressBook;
   readonly clock: Clock;
   readonly startProgram: StartInContainer;
-  /** a line of the log of a container that is called etcd */
-  readonly onMemberLine: (text: string) => void;
+  readonly onLine: RuntimeOptions["onLine"];
+  /** containers are others than they were */
+  readonly onChange: () => void;
   readonly memberRuns: () => boolean;
   /** whether a unit of the host does */
   readonly runs: (unit: "kubelet" | "containerd") => boolean;
@@ -54,9 +55,8 @@ export class KubeadmHost {
       tree,
       clock,
       startProgram: options.startProgram,
-      onLine: (container, text) => {
-        if (container === "etcd") options.onMemberLine(text);
-      },
+      onLine: options.onLine,
+      onChange: options.onChange,
     });
     this.desk = new LabContainerDesk(this.runtime, host);
   }

@@ -32,7 +32,7 @@ const SYSTEMD_PATHS: EtcdPkiPaths = { ...PKI, clientName: "etcd-client" };
 
 const KUBEADM_FOLDER = "/etc/kubernetes/pki/etcd";
 /** kubeadm's (cmd/kubeadm/app/phases/certs/certlist.go) */
-export const KUBEADM_ETCD_PKI: EtcdPkiPaths = {
+const KUBEADM_ETCD_PKI: EtcdPkiPaths = {
   ca: `${KUBEADM_FOLDER}/ca.crt`,
   caKey: `${KUBEADM_FOLDER}/ca.key`,
   serverCert: `${KUBEADM_FOLDER}/server.crt`,

@@ -89,7 +89,19 @@ export class DecodeError extends Error {
 
 /** A path below an object that has its own meaning: `status`, `log`, ... `kind` names what is sent there if it is not the object. */
 export interface Subresource {
-  readonly name: "status" | "scale" | "log" | "exec" | "eviction" | "binding" | "approval" | "attach" | "portforward" | "ephemeralcontainers" | "token" | "finalize";
+  readonly name:
+    | "status"
+    | "scale"
+    | "log"
+    | "exec"
+    | "eviction"
+    | "binding"
+    | "approval"
+    | "attach"
+    | "portforward"
+    | "ephemeralcontainers"
+    | "token"
+    | "finalize";
   readonly group?: string;
   readonly version?: string;
   readonly kind: string;

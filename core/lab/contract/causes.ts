@@ -8,6 +8,9 @@ import { ALL_PEERS, type LabState, type TimelineEvent } from "./state.ts";
 /** A leader missed for longer than this was missed for another reason: the longest election timeout at the slowest pace. */
 const LOOK_BACK_MS = 10 * 60_000;
 
+/** A part that has lost what it needs ends within this time. */
+const NEEDED_MS = 120_000;
+
 /** Causes of causes that are told. */
 const CHAIN_MAX = 8;
 
@@ -27,6 +30,13 @@ function missed({ host }: TimelineEvent, leader: string): Match | undefined {
     // either direction will do: what does not reach the leader is not answered
     return isBetween(earlier, leader, host);
   };
+}
+
+/** A part fails by a wrong setting, or because what it needs on its own host is gone. */
+function brings(earlier: TimelineEvent, { peer: part, tone, at }: TimelineEvent): boolean {
+  if (earlier.what === "part-fault") return earlier.peer === part;
+  if (tone !== "bad" || at - earlier.at > NEEDED_MS) return false;
+  return part === "kube-apiserver" ? earlier.what === "down" : part.startsWith("kube-") && earlier.what === "part-down" && earlier.peer === "kube-apiserver";
 }
 
 /** What must have happened before for `event` to be explained by it; undefined: nothing explains it. */
@@ -58,6 +68,14 @@ function explains(event: TimelineEvent, hostOf: (id: string) => string): Match |
     case "slow-fsync":
     case "failed":
       return (earlier) => earlier.what === "disk-fault" && earlier.host === event.host;
+    case "part-down":
+      return (earlier) => earlier.host === event.host && brings(earlier, event);
+    case "part-leads":
+      return (earlier) => earlier.what === "part-down" && earlier.peer === event.peer && earlier.host !== event.host;
+    case "node-lost":
+      return (earlier) => earlier.what === "part-down" && earlier.peer === "kubelet" && earlier.host === event.host;
+    case "evicted":
+      return (earlier) => earlier.what === "node-lost";
     default:
       return undefined;
   }

@@ -1,5 +1,5 @@
 /** Checks of what a window asks of drills. */
-import type { DrillCommands } from "./drills.ts";
+import { DRILL_TOPICS, type DrillCommands, EXAM_TASKS_MAX } from "./drills.ts";
 import { anyText, bad, type Check, integer, list, oneOf, record, text } from "./shapes.ts";
 
 const RECORDS_MAX = 200;
@@ -28,5 +28,7 @@ export const drillChecks: { readonly [K in keyof DrillCommands]: (args: unknown)
   "drill.finish": none,
   "drill.leave": none,
   "drill.again": record<Args<"drill.again">>({ seed }),
+  "drill.exam": record<Args<"drill.exam">>({ tasks: integer(1, EXAM_TASKS_MAX), level: integer(1, 5), topic: oneOf("", ...DRILL_TOPICS), seed }),
+  "drill.exam.end": none,
   "drill.export": record<Args<"drill.export">>({ format: oneOf("markdown", "html", "json") }),
 };

@@ -9,6 +9,7 @@ import { viewChecks } from "./check-views.ts";
 import { CommandError } from "./host.ts";
 import { diskFaultKinds } from "./host-faults/index.ts";
 import { linkFaultKinds, linkFaults } from "./link-faults/index.ts";
+import { PART_NAMES } from "./parts.ts";
 import type { CommandName, Commands } from "./protocol.ts";
 import { amount, anyText, bad, base64, host, id, integer, key, KEY_CHARS_MAX, list, oneOf, onHost, record, revision, truth } from "./shapes.ts";
 import { SKEW_MS_MAX, SLOWDOWN_MAX } from "./state.ts";
@@ -54,6 +55,8 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   "member.stop": onHost,
   "member.start": onHost,
   "member.restart": onHost,
+  "part.turn": record<Commands["part.turn"]["args"]>({ host, part: oneOf(...PART_NAMES), on: truth }),
+  "fault.part": record<Commands["fault.part"]["args"]>({ host, part: oneOf(...PART_NAMES) }),
   "fault.link": checkLinkFault,
   "fault.disk": record<Commands["fault.disk"]["args"]>({
     host,

@@ -1,9 +1,13 @@
 /**
  * Drills as a window knows them: the catalogue, the one that runs, and what is left of it. The words between a window and
- * whoever runs drills above the labs (core/drills/desk); types only.
+ * whoever runs drills above the labs (core/drills/desk).
  */
 
 export type DrillFlavour = "systemd" | "kubeadm";
+
+export const DRILL_TOPICS = ["set-up", "backup", "troubleshooting", "security", "maintenance"] as const;
+/** "": none; of an exam: all */
+export type DrillTopic = (typeof DRILL_TOPICS)[number] | "";
 
 /** The best attempt so far: most points, then least time. */
 export interface DrillResult {
@@ -24,6 +28,9 @@ export interface DrillSummary {
   /** how long a practised person needs */
   readonly minutes: number;
   readonly flavour: DrillFlavour;
+  readonly topic: DrillTopic;
+  /** it can be a task of an exam */
+  readonly examined: boolean;
   readonly hosts: number;
   /** of the hosts: how many form the cluster at the start */
   readonly members: number;
@@ -161,6 +168,40 @@ export interface DrillReport {
   readonly notKept: string;
 }
 
+export const EXAM_TASKS_MAX = 20;
+
+export interface ExamWish {
+  /** at the most */
+  readonly tasks: number;
+  /** the highest */
+  readonly level: number;
+  readonly topic: DrillTopic;
+  /** 0: one is drawn */
+  readonly seed: number;
+}
+
+export interface ExamView {
+  readonly seed: number;
+  readonly minutes: number;
+  /** on the clock when it last stood still */
+  readonly leftMs: number;
+  /** wall ms since when it runs; null: no task is open */
+  readonly runsSince: number | null;
+  readonly tasks: readonly {
+    readonly name: string;
+    readonly title: string;
+    readonly minutes: number;
+    /** per cent of the whole */
+    readonly weight: number;
+    readonly done: boolean;
+    /** 0 to 100; null before the exam's end */
+    readonly mark: { readonly points: number; readonly missed: readonly string[] } | null;
+  }[];
+  readonly passMark: number;
+  /** per cent; null before its end */
+  readonly result: { readonly points: number; readonly passed: boolean } | null;
+}
+
 export type ReportFormat = "markdown" | "html" | "json";
 export type OverviewFormat = "markdown" | "csv" | "json";
 
@@ -176,7 +217,7 @@ export interface DrillCommands {
   /** Over this learner's record and those that others gave (each the text of a drills.json). */
   "drills.overview": { args: { format: OverviewFormat; records: readonly string[] }; reply: DrillFile };
   /** The drill as it is, as soon as its version is not `after`, or after some seconds without a change. -1: at once. */
-  "drill.now": { args: { after: number }; reply: { version: number; drill: DrillView | null } };
+  "drill.now": { args: { after: number }; reply: { version: number; drill: DrillView | null; exam: ExamView | null } };
   /** Answers when the set-up has begun; its lab can be shown (`labs.open`) from the hand-over on. seed 0: one is drawn. */
   "drill.start": { args: { name: string; seed: number }; reply: { id: string } };
   "drill.hint": { args: Record<string, never>; reply: { hint: string | null } };
@@ -188,5 +229,9 @@ export interface DrillCommands {
   "drill.leave": { args: Record<string, never>; reply: null };
   /** The same drill anew. seed 0: another one is drawn. */
   "drill.again": { args: { seed: number }; reply: { id: string } };
+  /** Draws an exam. While it lasts, `drill.start` begins one of its tasks, of which no check, hint or debrief is told. */
+  "drill.exam": { args: ExamWish; reply: null };
+  /** Hands it in; one that is over is put away. */
+  "drill.exam.end": { args: Record<string, never>; reply: null };
   "drill.export": { args: { format: ReportFormat }; reply: DrillFile };
 }

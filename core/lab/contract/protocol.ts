@@ -14,6 +14,7 @@ import type { RecordingCommands } from "./recording.ts";
 import type { SnapshotCommands, SnapshotView } from "./snapshots.ts";
 import type { ActiveFault, LabState, LogEntryView, MailView, MemberView, MessageMark, RequestWay, ServiceView, TerminalView, TimelineEvent } from "./state.ts";
 import type { WatchingCommands, WatchingView } from "./watching.ts";
+import type { PartName } from "./parts.ts";
 
 /** A key as a list shows it. Keys and values travel as base64: they are bytes. */
 export interface KeySummary {
@@ -61,6 +62,10 @@ export interface Commands
   "member.stop": { args: { host: string }; reply: null };
   "member.start": { args: { host: string }; reply: null };
   "member.restart": { args: { host: string }; reply: null };
+  /** Starts or stops a part of the control plane: its unit, or its static pod by moving the manifest. */
+  "part.turn": { args: { host: string; part: PartName; on: boolean }; reply: null };
+  /** A wrong setting in the part's file, which stays until it is undone or mended by hand. */
+  "fault.part": { args: { host: string; part: PartName }; reply: ActiveFault };
   /** One direction of one link. `amount` as in ActiveFault. Setting it again replaces it. */
   "fault.link": { args: { from: string; to: string; kind: LinkFaultKind; amount: number }; reply: ActiveFault };
   "fault.disk": { args: { host: string; kind: DiskFaultKind; amount: number }; reply: ActiveFault };

@@ -68,7 +68,7 @@ export interface MemberView {
 
 export type ImpossibleFaults = Readonly<Partial<Record<FaultKind, string>>>;
 
-export type FaultKind = LinkFaultKind | HostFaultKind | "paused" | "slow-motion" | "step-mode" | "powered-off";
+export type FaultKind = LinkFaultKind | HostFaultKind | "paused" | "slow-motion" | "step-mode" | "powered-off" | "misconfigured";
 
 export interface ActiveFault {
   /** stable while it is in force */
@@ -83,6 +83,8 @@ export interface ActiveFault {
   readonly since: number;
   /** one plain sentence: "m2 to m5 is cut" */
   readonly text: string;
+  /** which part of the control plane is misconfigured */
+  readonly part?: string;
 }
 
 /** Raft's pace at its slowest: a hundredth. */
@@ -167,8 +169,8 @@ export interface TimelineEvent {
   readonly text: string;
   readonly tone: "plain" | "good" | "warn" | "bad";
   /** what it is to other events (`causes.ts`): a member's own word, or what the lab did or saw; "" where nothing follows from it */
-  readonly what: HappeningRecord["what"] | "down" | "link-fault" | "disk-fault" | "";
-  /** the other member it is about, hex id or host; of a link its receiver, ALL_PEERS of a member that is cut off; "" where there is none */
+  readonly what: HappeningRecord["what"] | "down" | "link-fault" | "disk-fault" | "part-fault" | "part-down" | "part-leads" | "node-lost" | "evicted" | "";
+  /** the other member it is about, hex id or host; of a link its receiver, ALL_PEERS of a member that is cut off; of a part its name; "" where there is none */
   readonly peer: string;
 }
 
@@ -195,6 +197,8 @@ export interface ServiceView {
   readonly name: string;
   readonly active: "active" | "inactive" | "failed" | "activating";
   readonly detail: string;
+  /** a kubelet runs it from a manifest; absent: it is a unit */
+  readonly pod?: true;
 }
 
 export interface TerminalView {

@@ -15,6 +15,8 @@ import { readAt } from "../disk/weak-spots.ts";
 import { type Flip, flipBit } from "./damage/bit.ts";
 import * as catalogue from "./damage/catalogue.ts";
 import type { Change, Damage, Wound } from "./damage/damage.ts";
+import type { PartName } from "../contract/parts.ts";
+import { misconfigure } from "./misconfigure.ts";
 
 /** Paths are relative to the lab's folder. */
 type Undo =
@@ -69,6 +71,11 @@ export class FileFaults {
     return this.wound(kind, host, await damages[kind](host, this.now()));
   }
 
+  /** @throws CommandError "failed" */
+  misconfigure(host: LabHostMachine, part: PartName): ActiveFault {
+    return this.wound("misconfigured", host, misconfigure(host, part), part);
+  }
+
   /**
    * Puts back what was there.
    * @returns "" when it is as it was; otherwise why it stays as it is
@@ -88,9 +95,18 @@ export class FileFaults {
   }
 
   /** What was there is written down before anything is touched. */
-  private wound(kind: FaultKind, host: LabHostMachine, { text, changes }: Wound): ActiveFault {
+  private wound(kind: FaultKind, host: LabHostMachine, { text, changes }: Wound, part?: PartName): ActiveFault {
     this.count++;
-    const fault: ActiveFault = { id: `${kind}:${host.name}:${this.count}`, kind, host: host.name, to: "", amount: 0, since: this.now(), text };
+    const fault: ActiveFault = {
+      id: `${kind}:${host.name}:${this.count}`,
+      kind,
+      host: host.name,
+      to: "",
+      amount: 0,
+      since: this.now(),
+      text,
+      ...(part !== undefined && { part }),
+    };
     this.kept.set(fault.id, { fault, undo: changes.map((change) => this.undoOf(fault, change)) });
     this.save();
     for (const change of changes) {

@@ -13,6 +13,7 @@ import { FaultBoard, SLOW_MOTION, STEP_MODE } from "./fault-board.ts";
 import { FileFaults } from "./file-faults.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import type { Mail } from "./mail.ts";
+import type { PartName } from "../contract/parts.ts";
 
 /** What happened, for the timeline. */
 export type Note = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> & Partial<Pick<TimelineEvent, "what" | "peer">>;
@@ -69,6 +70,22 @@ export class LabFaults implements FaultDesk {
   async damage(host: string, kind: FileFaultKind): Promise<ActiveFault> {
     this.checkPossible(host, kind);
     return this.fileFaulted(this.files.damage(this.parts.machine(host), kind));
+  }
+
+  misconfigure(host: string, part: PartName): ActiveFault {
+    const fault = this.faulted(this.board.keep(this.files.misconfigure(this.parts.machine(host), part)));
+    this.reread(fault);
+    return fault;
+  }
+
+  /** A unit reads its settings when it starts; a kubelet sees by itself that a manifest has changed. */
+  private reread({ host, part }: ActiveFault): void {
+    if (part !== "kubelet" && part !== "haproxy") return;
+    const { off, services } = this.parts.machine(host);
+    if (off) return;
+    services.resetFailed(part);
+    // that it fails is the fault, and its journal says so
+    services.restart(part).catch(() => undefined);
   }
 
   private async fileFaulted(done: Promise<ActiveFault>): Promise<ActiveFault> {
@@ -155,7 +172,9 @@ export class LabFaults implements FaultDesk {
   private mend(fault: ActiveFault): string {
     if (!this.files.has(fault.id)) return "";
     this.parts.filesChanged();
-    return this.files.undo(fault.id);
+    const left = this.files.undo(fault.id);
+    if (left === "") this.reread(fault);
+    return left;
   }
 
   heal(): void {
@@ -195,8 +214,9 @@ export class LabFaults implements FaultDesk {
   }
 
   private faulted(fault: ActiveFault): ActiveFault {
-    const what = fault.to !== "" ? "link-fault" : isHostFault(fault.kind) && hostFaults[fault.kind].ofDisk ? "disk-fault" : "";
-    this.parts.note({ host: fault.host, kind: "fault", text: fault.text, tone: isHard(fault.kind) ? "bad" : "warn", what, peer: fault.to });
+    const what =
+      fault.part !== undefined ? "part-fault" : fault.to !== "" ? "link-fault" : isHostFault(fault.kind) && hostFaults[fault.kind].ofDisk ? "disk-fault" : "";
+    this.parts.note({ host: fault.host, kind: "fault", text: fault.text, tone: isHard(fault.kind) ? "bad" : "warn", what, peer: fault.part ?? fault.to });
     this.changed();
     return fault;
   }

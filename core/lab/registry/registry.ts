@@ -7,6 +7,8 @@ import type { RequestWay } from "../contract/state.ts";
 import { Apiservers } from "./apiservers.ts";
 import { follow } from "./follow.ts";
 import { Objects } from "./objects.ts";
+import type { Note } from "../faults/lab-faults.ts";
+import { requestNote } from "../observed/part-notes.ts";
 
 /** News are gathered so long before windows are told. */
 const GATHER_MS = 150;
@@ -18,6 +20,7 @@ export interface RegistryOptions {
   readonly client: () => Client;
   readonly answer: <T>(call: Promise<T>) => Promise<T>;
   readonly wayOfRevision: (revision: number, key: string) => RequestWay | null;
+  readonly onNote: (note: Note) => void;
   readonly onChange: (apiservers: readonly ApiserverView[], requests: readonly KubeRequest[]) => void;
 }
 
@@ -35,6 +38,7 @@ export class Registry {
 
   accept(host: string, word: ApiserverWord): void {
     const requests = this.servers.accept(host, word);
+    for (const note of requests.flatMap((request) => requestNote(request) ?? [])) this.options.onNote(note);
     if (!this.looking) return;
     this.requests.push(...requests);
     this.tellSoon();

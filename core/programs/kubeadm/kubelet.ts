@@ -11,7 +11,7 @@ import { isFailure, KubeadmError, type Machine } from "./machine.ts";
 const HEALTH = "http://127.0.0.1:10248/healthz";
 
 /** In a dry run it is shown, too. */
-export function writeShown(machine: Machine, path: string, text: string, mode?: number): void {
+function writeShown(machine: Machine, path: string, text: string, mode?: number): void {
   machine.write(path, text, mode);
   if (machine.isDry) machine.say(`[dryrun] Would write file "${path}" with content:\n${text.trimEnd()}`);
 }

@@ -2,6 +2,7 @@
 import { parseArgs } from "node:util";
 import { type PublishedPort, readPublishedPort } from "../../lab/published-ports.ts";
 import { LAB_OPTIONS, LAB_USAGE, labArguments, type LabArguments } from "./lab-arguments.ts";
+import { DRILL_TOPICS, EXAM_TASKS_MAX, type ExamWish } from "../../lab/contract/drills.ts";
 
 export interface ShArguments {
   readonly command: "sh";
@@ -55,7 +56,15 @@ export interface DrillArguments {
   readonly report: string | undefined;
 }
 
+export interface ExamArguments extends Pick<DrillArguments, "library" | "json"> {
+  readonly command: "exam";
+  readonly wish: ExamWish;
+  /** undefined: somebody works by hand */
+  readonly solution: "reference" | undefined;
+}
+
 export type Arguments =
+  | ExamArguments
   | ShArguments
   | ServeArguments
   | OpenArguments
@@ -90,6 +99,8 @@ ${LAB_USAGE}  quorum-lab drill list [--json]
       says what in a drill's folder is not as its format says
   quorum-lab drill progress [--json], drill overview FILE... [--report FILE]
       your record; and an overview over the records of many learners
+  quorum-lab exam [--tasks N] [--level N] [--topic ${DRILL_TOPICS.join("|")}] [--seed N] [--json]
+      drills up to a level on one clock, without hints, marked at the end; exits with 0 when it is passed
       --drills DIR takes the drills of another folder
 `;
 
@@ -105,6 +116,9 @@ const OPTIONS = {
   solution: text,
   seed: text,
   report: text,
+  tasks: text,
+  level: text,
+  topic: text,
   open: text,
   publish: { ...text, multiple: true },
   "no-open": plain,
@@ -141,6 +155,8 @@ export function readArguments(argv: readonly string[]): Arguments {
   if (published.length > 0 && (verb !== "start" || values.open !== undefined)) throw new UsageError("--publish belongs to quorum-lab start");
   if (verb === "lab") return labArguments(rest, values, { fail, count: wholeNumber });
   for (const name of Object.keys(LAB_OPTIONS)) if (name !== "labs" && name in values) fail(`--${name} belongs to quorum-lab lab`);
+  if (verb === "exam") return examArguments(rest, values);
+  for (const name of ["tasks", "level", "topic"]) if (name in values) fail(`--${name} belongs to quorum-lab exam`);
   const members = wholeNumber("members", values.members, 3, 1, 9);
   const { lab, labs: library } = values;
   if (verb === "sh") {
@@ -183,6 +199,20 @@ function drillArguments(words: readonly string[], values: Values): DrillArgument
   if (verb === "overview" && names.length === 0) throw new UsageError("drill overview takes the records of learners, such as drills.json");
   const seed = values.seed === undefined ? undefined : wholeNumber("seed", values.seed, 1, 0, 4_294_967_295);
   return { command: "drill", verb, names, library: values.drills, solution: values.solution, seed, json: values.json === true, report: values.report };
+}
+
+function examArguments(words: readonly string[], values: Values): ExamArguments {
+  if (words.length > 0) fail("exam takes no names");
+  const { solution } = values;
+  if (solution !== undefined && solution !== "reference") return fail("--solution of an exam is reference");
+  const topic = values.topic === undefined ? "" : (DRILL_TOPICS.find((one) => one === values.topic) ?? fail(`--topic is one of ${DRILL_TOPICS.join(", ")}`));
+  const wish = {
+    tasks: wholeNumber("tasks", values.tasks, 5, 1, EXAM_TASKS_MAX),
+    level: wholeNumber("level", values.level, 3, 1, 5),
+    topic,
+    seed: wholeNumber("seed", values.seed, 0, 1, 4_294_967_295),
+  } as const;
+  return { command: "exam", wish, library: values.drills, solution, json: values.json === true };
 }
 
 /** What stands behind an option; `initial` where it was not given. */

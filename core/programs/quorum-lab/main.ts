@@ -30,6 +30,8 @@ async function run(): Promise<number> {
       return (await import("./run-sh.ts")).runSh(args, version, stop.signal);
     case "lab":
       return (await import("./run-lab.ts")).runLab(args, version);
+    case "exam":
+      return (await import("./run-exam.ts")).runExam(args, version, stop.signal);
     case "drill":
       return (await import("./run-drill.ts")).runDrill(args, version, stop.signal);
     case "open":

@@ -8,6 +8,7 @@ import {
   DrillFormatError,
   DrillLibrary,
   DrillRun,
+  type DrillRunOptions,
   DrillSetupError,
   keepAttempt,
   overviewCsv,
@@ -29,12 +30,17 @@ import { TerminalSession } from "../../hosts/shell/terminal-session.ts";
 import type { DrillArguments } from "./arguments.ts";
 import { drillsFolder, drillsRecord, etcdProgram } from "./folders.ts";
 
-const SEEDS = 1_000_000;
+export const SEEDS = 1_000_000;
 
 /** @returns 0, or 1 where a drill was not passed or a folder is not as it should be */
-export async function runDrill(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
+export function runDrill(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
+  return inWords(() => perform(args, version, signal));
+}
+
+/** What goes wrong with drills is said in a line, and the exit code is 1. */
+export async function inWords(action: () => Promise<number> | number): Promise<number> {
   try {
-    return await perform(args, version, signal);
+    return await action();
   } catch (error) {
     if (!(error instanceof DrillFormatError || error instanceof DrillSetupError || error instanceof ProgressError || error instanceof RangeError)) throw error;
     process.stderr.write(`${error.message}\n`);
@@ -136,20 +142,31 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
   const seed = args.seed ?? randomInt(1, SEEDS);
   // what cannot be read is told before a lab is made
   const sample = library.read(name, seed);
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
-  let drill: DrillRun | undefined;
-  try {
-    if (!args.json) process.stdout.write(`${sample.title}: the lab is being made ready (seed ${seed})\n`);
-    drill = await DrillRun.prepare(
-      { library, name, seed, folder, version, clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram(), programs: labPrograms },
-      signal,
-    );
+  if (!args.json) process.stdout.write(`${sample.title}: the lab is being made ready (seed ${seed})\n`);
+  return withDrill({ library, name, seed, version }, signal, async (drill) => {
     const report = args.solution === undefined && process.stdin.isTTY === true ? await byHand(drill, signal) : await byScript(drill, args, signal);
     if (report === undefined) return 130;
     if (args.solution === undefined) keepAttempt(drillsRecord(), userInfo().username, report);
     if (args.report !== undefined) writeFileSync(args.report, page(report, args.report));
     process.stdout.write(args.json ? `${JSON.stringify(report)}\n` : `\n${toMarkdown(report)}`);
     return report.passed ? 0 : 1;
+  });
+}
+
+/** On a lab of its own, which is gone afterwards. */
+export async function withDrill<T>(
+  which: Pick<DrillRunOptions, "library" | "name" | "seed" | "version" | "exam">,
+  signal: AbortSignal,
+  use: (drill: DrillRun) => Promise<T>,
+): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
+  let drill: DrillRun | undefined;
+  try {
+    drill = await DrillRun.prepare(
+      { ...which, folder, clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram(), programs: labPrograms },
+      signal,
+    );
+    return await use(drill);
   } finally {
     await drill?.close();
     rmSync(folder, { recursive: true, force: true });
@@ -161,7 +178,7 @@ function page(report: Report, file: string): string {
 }
 
 /** A solution of the drill by its name, a file, or standard input. */
-async function byScript(drill: DrillRun, args: DrillArguments, signal: AbortSignal): Promise<Report | undefined> {
+export async function byScript(drill: DrillRun, args: Pick<DrillArguments, "solution" | "json">, signal: AbortSignal): Promise<Report | undefined> {
   const { solution } = args;
   const known = solution !== undefined && /^(reference|wrong-\d+)$/.test(solution);
   const script = known ? solutionOf(drill.drill, solution).script : readFileSync(solution === undefined || solution === "-" ? 0 : solution, "utf8");
@@ -177,9 +194,11 @@ async function byScript(drill: DrillRun, args: DrillArguments, signal: AbortSign
 }
 
 /** This terminal becomes the shell of the drill's host until `drill finish` or the end of the shell. */
-async function byHand(drill: DrillRun, signal: AbortSignal): Promise<Report | undefined> {
+export async function byHand(drill: DrillRun, signal: AbortSignal): Promise<Report | undefined> {
   const { stdin, stdout } = process;
-  stdout.write(`\n${taskText(drill)}\ndrill check, drill hint and drill finish are commands of this shell; drill alone shows the task again.\n\n`);
+  stdout.write(
+    `\n${taskText(drill)}\n${drill.isExam ? "drill finish hands the task in" : "drill check, drill hint and drill finish are commands of this shell"}; drill alone shows the task again.\n\n`,
+  );
   const world = drill.lab.world;
   await new Promise<void>((resolve) => {
     const session = new TerminalSession({
@@ -208,6 +227,8 @@ async function byHand(drill: DrillRun, signal: AbortSignal): Promise<Report | un
     stdin.on("data", onData);
     stdout.on("resize", onResize);
     signal.addEventListener("abort", end, { once: true });
+    // the clock of an exam may end it while nothing is typed
+    drill.onChange(() => void (drill.isEnding && drill.isExam && end()));
     session.start();
   });
   if (signal.aborted) return undefined;

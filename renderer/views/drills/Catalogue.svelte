@@ -9,6 +9,7 @@
   import { drills, lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import { drillsText as t } from "../../text/drills.ts";
+  import ExamWish from "./ExamWish.svelte";
   import Markdown from "./Markdown.svelte";
   import { readRecords, saveOverview } from "./files.ts";
 
@@ -17,6 +18,7 @@
   let flavour = $state<"*" | DrillSummary["flavour"]>("*");
   let words = $state("");
   let seed = $state("");
+  let wishing = $state(false);
   let starting = $state(false);
   const shown = $derived(
     drills.all.filter((one) => (level === "*" || String(one.level) === level) && (flavour === "*" || one.flavour === flavour) && `${one.title} ${one.name}`.toLowerCase().includes(words.toLowerCase())),
@@ -61,7 +63,9 @@
   <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={words} />
   <Segments label={t.level} choices={[["*", t.allLevels], ["1", "1"], ["2", "2"], ["3", "3"], ["4", "4"], ["5", "5"]] as const} value={level} onchange={(one) => (level = one)} />
   <Segments label={t.flavour} choices={[["*", t.allFlavours], ["systemd", "systemd"], ["kubeadm", "kubeadm"]] as const} value={flavour} onchange={(one) => (flavour = one)} />
+  <button class="btn" disabled={!drills.loaded || !lab.online} data-testid="exam-wish" onclick={() => (wishing = true)}>{t.exam.open}</button>
 </div>
+{#if wishing}<ExamWish onclose={() => (wishing = false)} />{/if}
 {#if drills.failure !== ""}
   <Empty title={t.failed} hint={drills.failure}><button class="btn" onclick={() => void drills.load()}>{t.again}</button></Empty>
 {:else if !drills.loaded}<Reading title={t.loading} />

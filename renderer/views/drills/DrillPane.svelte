@@ -15,6 +15,7 @@
   const green = $derived(drill?.checks.filter((one) => one.passed).length ?? 0);
   const all = $derived(drill?.checks.length ?? 0);
   const side = $derived(preferences.get("drillSide"));
+  const inExam = $derived(drills.exam !== null);
   let asking = $state(false);
   let hints: HTMLElement | undefined = $state();
   let hintsShown: number | undefined;
@@ -46,11 +47,16 @@
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll body" role="region" tabindex="0" aria-label={t.task}>
-      <p class="small muted">{t.time(span((drill.report?.endedAt ?? screen.now) - drill.startedAt), drill.minutes)}, {t.seed(drill.seed)}</p>
+      <p class="small muted">{#if inExam}{drillsText.exam.left(span(drills.examLeftMs(screen.now)))}{:else}{t.time(span((drill.report?.endedAt ?? screen.now) - drill.startedAt), drill.minutes)}, {t.seed(drill.seed)}{/if}</p>
       <Markdown text={drill.task} />
+      {#if inExam}
+        <h3>{drillsText.exam.marked}</h3>
+        <ul class="hints small">{#each drill.checks as check (check.id)}<li>{check.name}</li>{/each}</ul>
+      {:else}
       <h3>{t.checks} <span class="faint small">{t.green(green, all)}</span></h3>
       <Checks checks={drill.checks} from={drill.startedAt} />
       <span class="unseen" role="status">{t.green(green, all)}</span>
+      {/if}
       {#if drill.phase === "open" && green === all}<p class="good small">{t.allGreen}</p>{/if}
       {#if drill.hints.length > 0}
         <h3>{t.hints}</h3>
@@ -64,6 +70,9 @@
     <footer>
       {#if drills.leaving}<LeaveAsk />
       {:else if drill.phase === "ending"}<p class="small" role="status">{t.ending}</p>
+      {:else if inExam}
+        {#if asking}<p class="small">{drillsText.exam.noWayBack}</p>{/if}
+        <button class="btn main" disabled={!lab.online || drill.phase !== "open"} data-testid="drill-finish" onclick={finish}>{drillsText.exam.finish}</button>
       {:else if drill.phase === "over"}
         <p class="strong">{t.over(drill.report?.passed ?? false, drill.report?.points ?? 0)}</p>
         <button class="btn main" onclick={() => preferences.set("view", "drills")}>{t.debrief}</button>

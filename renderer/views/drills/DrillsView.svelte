@@ -10,6 +10,7 @@
   import Catalogue from "./Catalogue.svelte";
   import Debrief from "./Debrief.svelte";
   import DrillPane from "./DrillPane.svelte";
+  import ExamSheet from "./ExamSheet.svelte";
   import SetupPage from "./SetupPage.svelte";
 
   const drill = $derived(drills.drill);
@@ -32,6 +33,7 @@
   {#if drills.absent}<Empty title={t.none} hint={t.noneHint} />
   {:else if lab.state === null}<Empty title={lab.sentence.first} hint={lab.sentence.rest} />
   {:else if drill === undefined && drills.failure === ""}<Reading title={t.loading} />
+  {:else if (drill === null || drill === undefined) && drills.exam !== null}<ExamSheet exam={drills.exam} />
   {:else if drill === null || drill === undefined}<Catalogue />
   {:else if drill.phase === "set-up" || drill.phase === "failed"}<SetupPage {drill} />
   {:else if drill.report !== null}<Debrief {drill} report={drill.report} />
@@ -44,7 +46,8 @@
         <div><b class:bad={drill.figures.downSince !== null}>{span(drill.figures.downSince === null ? drill.figures.longestMs : screen.now - drill.figures.downSince)}</b><span class="small muted">{drill.figures.downSince !== null ? f.down : drill.figures.longestMs > 0 ? f.downLongest : f.served}</span></div>
       {/if}
       <div><b>{drill.figures.commands}</b><span class="small muted">{f.commands(drill.figures.dangers)}</span></div>
-      <div><b>{drill.hints.length}</b><span class="small muted">{f.hints(drill.hints.length)}</span></div>
+      {#if drills.exam === null}<div><b>{drill.hints.length}</b><span class="small muted">{f.hints(drill.hints.length)}</span></div>
+      {:else}<div><b>{span(drills.examLeftMs(screen.now))}</b><span class="small muted">{t.exam.clock}</span></div>{/if}
     </div>
     <div class="both">
       {#if preferences.get("drillSide") === "hidden"}<div class="own"><DrillPane /></div>{/if}

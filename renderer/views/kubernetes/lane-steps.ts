@@ -37,6 +37,9 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
   };
   const who = request.command !== "" ? request.command : agentName(request.agent);
   add(begin, "client", "server", `${who}: ${request.verb} ${t.what(request)}`, t.onHost(request.host));
+  if (request.knownBy !== undefined) add(begin, "server", "server", t.knownAs(request.user), request.knownBy);
+  if (request.allowedBy !== undefined) add(begin, "server", "server", t.allowed, request.allowedBy);
+  if (request.admitted !== undefined && request.admitted.length > 0) add(begin, "server", "server", t.admitted, request.admitted.join(", "));
   for (const operation of request.operations) {
     const tone =
       operation.outcome === "done"

@@ -85,7 +85,7 @@ export async function publishCluster(machine: Machine, api: Api): Promise<void> 
 }
 
 /** What --discovery-token-ca-cert-hash names: the authority's key. */
-export function pinOf(ca: string): string {
+function pinOf(ca: string): string {
   return `sha256:${createHash("sha256")
     .update(new X509Certificate(ca).publicKey.export({ type: "spki", format: "der" }))
     .digest("hex")}`;

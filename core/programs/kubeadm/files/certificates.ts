@@ -86,7 +86,7 @@ export const kubeconfigPath = (name: string): string => `${KUBERNETES_FOLDER}/${
 export const ADMIN_CONFIG = kubeconfigPath("admin");
 export const isEtcds = ({ name, by }: Certificate): boolean => (by ?? name) === "etcd-ca";
 
-export function newKey({ encryptionAlgorithm }: ClusterConfiguration): Promise<PrivateKey> {
+function newKey({ encryptionAlgorithm }: ClusterConfiguration): Promise<PrivateKey> {
   return encryptionAlgorithm.startsWith("RSA") ? newRsaKey(Number(encryptionAlgorithm.slice(4))) : Promise.resolve(newPrivateKey());
 }
 

@@ -1,0 +1,46 @@
+/** Kubernetes' share of the timeline: parts that begin, end and lead, nodes that are given up, pods that are evicted. Pure. */
+import type { RequestFact } from "../../ground/probe/apiserver-channel.ts";
+import { isPart, LEADS, PART_WORDS, type PartView } from "../contract/parts.ts";
+import type { ServiceView, TimelineEvent } from "../contract/state.ts";
+import type { Note } from "../faults/lab-faults.ts";
+
+/** A unit that ended and waits to be started again is "activating". */
+const standing = (part: ServiceView | undefined): ServiceView["active"] =>
+  part?.active === "activating" ? (part.detail === "auto-restart" ? "failed" : "inactive") : (part?.active ?? "inactive");
+
+export function partNotes(before: readonly ServiceView[], now: readonly ServiceView[]): Note[] {
+  const same = (a: ServiceView) => (b: ServiceView) => a.host === b.host && a.name === b.name;
+  const gone = before.filter((one) => !now.some(same(one))).map((one): ServiceView => ({ ...one, active: "inactive" }));
+  return [...now, ...gone].filter(isPart).flatMap((part) => turned(before.find(same(part)), part) ?? []);
+}
+
+function turned(was: ServiceView | undefined, part: PartView): Note | undefined {
+  const note = (words: string, tone: Note["tone"], what: TimelineEvent["what"]): Note => ({
+    host: part.host,
+    kind: "service",
+    text: `the ${PART_WORDS[part.name]} ${words}`,
+    tone,
+    what,
+    peer: part.name,
+  });
+  const [from, to] = [standing(was), standing(part)];
+  if (to === "active" && part.detail === LEADS && was?.detail !== LEADS) return note("has taken the lease, and works", "good", "part-leads");
+  if (from === to) return undefined;
+  if (to === "active") return note("runs", "plain", "");
+  if (to === "failed") return note(part.pod === true ? `has failed with ${part.detail}` : `has failed: see journalctl -u ${part.name}`, "bad", "part-down");
+  return from === "active" ? note("has ended", "warn", "part-down") : undefined;
+}
+
+const NODE_CONTROLLER = /(^|:)(node|taint-eviction)-controller$/;
+
+/** What a request that an API server has served means for nodes and their pods. */
+export function requestNote({ resource, subresource, verb, user, agent, name, namespace, code, reason }: RequestFact): Note | undefined {
+  if (code >= 300 || reason !== "") return undefined;
+  const note = (host: string, text: string, tone: Note["tone"], what: TimelineEvent["what"]): Note => ({ host, kind: "service", text, tone, what });
+  if (resource === "pods" && subresource === "eviction") return note("", `pod ${namespace}/${name} is evicted, as was asked`, "plain", "");
+  if (!NODE_CONTROLLER.test(user) && !NODE_CONTROLLER.test(agent)) return undefined;
+  if (resource === "nodes" && subresource === "status" && verb === "update")
+    return note(name, `node ${name} is NotReady: its kubelet has not renewed its lease`, "bad", "node-lost");
+  if (resource === "pods" && verb === "delete") return note("", `pod ${namespace}/${name} is evicted by a taint of its node`, "warn", "evicted");
+  return undefined;
+}

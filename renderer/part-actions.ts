@@ -1,0 +1,31 @@
+/** What can be done to the parts of a control plane on one host: stopped, started, given a wrong setting. */
+import { isPart, PART_WORDS } from "../core/lab/contract/parts.ts";
+import { act, offlineOr } from "./act.ts";
+import { lab } from "./state/app.ts";
+import type { Action } from "./state/screen.svelte.ts";
+import { text } from "./text/index.ts";
+
+const t = text.actions;
+
+export function partActions(host: string): Action[] {
+  const faults = lab.faults.filter((fault) => fault.host === host);
+  const dark = faults.find(({ kind }) => kind === "powered-off")?.text;
+  const parts = lab.state?.services.filter((service) => service.host === host).filter(isPart) ?? [];
+  return parts.flatMap(({ name: part, active, pod }, at): Action[] => {
+    const on = active === "inactive" || (active === "failed" && pod !== true);
+    const turn = (on ? t.startPart : t.stopPart)(PART_WORDS[part], host);
+    const slip = t.misconfigurePart(PART_WORDS[part], host);
+    const turning: Action = {
+      id: `turn-${part}-${host}`,
+      label: turn,
+      icon: on ? "play" : "stop",
+      separated: at === 0,
+      blocked: offlineOr(dark ?? ""),
+      run: () => act(turn, "part.turn", { host, part, on }),
+    };
+    // an API server that is a unit has no manifest to slip in
+    if (part === "kube-apiserver" && pod !== true) return [turning];
+    const blocked = offlineOr(dark ?? faults.find((fault) => fault.part === part)?.text ?? "");
+    return [turning, { id: `misconfigure-${part}-${host}`, label: slip, icon: "fault", blocked, run: () => act(slip, "fault.part", { host, part }) }];
+  });
+}
