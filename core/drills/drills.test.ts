@@ -76,7 +76,7 @@ describe("a drill's folder", () => {
     [{ "drill.md": DRILL.replace("{{victim}} at", "{{victm}} at") }, "drill.md:12: {{victm}} has no value: it is neither in vars nor a place of the lab"],
     [
       { "drill.md": DRILL.replace("title", "titel") },
-      "drill.md:1: front matter has no titel; it has title, level, minutes, flavour, needs, host, writes, allow, keep, vars, chaos",
+      "drill.md:1: front matter has no titel; it has title, level, topic, minutes, flavour, needs, host, writes, allow, keep, vars, chaos",
     ],
     [
       { "checks.yaml": CHECKS.replace("value", "valeu") },

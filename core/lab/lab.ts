@@ -41,7 +41,7 @@ import { Observation } from "./observed/observation.ts";
 import { refuseLaterSideFiles } from "./side-files.ts";
 import { Snapshots } from "./snapshots/snapshots.ts";
 import { Telemetry, type TelemetryEvents } from "./observed/telemetry.ts";
-import { partNotes } from "./observed/part-notes.ts";
+import { PartNotes, STEADY_MS } from "./observed/part-notes.ts";
 
 export interface LabOptions {
   readonly folder: string;
@@ -175,6 +175,8 @@ export class Lab implements LabHost, CommandedLab {
   private readonly follower: KeyFollower;
   private readonly glances: Glances;
   private servicesTimer: Timer | undefined;
+  private readonly partNotes = new PartNotes();
+  private steadyTimer: Timer | undefined;
   private closing: Promise<void> | undefined;
   private readonly founding: Founding | undefined;
   private readonly ports = new PublishedPorts();
@@ -363,6 +365,7 @@ export class Lab implements LabHost, CommandedLab {
     this.keys.close();
     await Promise.all(this.hosts.map((host) => host.close(graceMs)));
     this.servicesTimer?.cancel();
+    this.steadyTimer?.cancel();
     this.seen.close();
     this.plan.release();
     try {
@@ -486,7 +489,9 @@ export class Lab implements LabHost, CommandedLab {
       this.servicesTimer = undefined;
       if (this.closing !== undefined) return;
       const services = this.hosts.flatMap((host) => host.parts.views());
-      for (const note of partNotes(this.seen.feed.state.services, services)) this.note(note);
+      for (const note of this.partNotes.of(services, this.options.clock.monotonic())) this.note(note);
+      this.steadyTimer?.cancel();
+      if (this.partNotes.waits) this.steadyTimer = this.options.clock.after(STEADY_MS, () => this.tellServices());
       this.seen.feed.setServices(services);
     });
   }

@@ -89,7 +89,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
         return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
       };
       expect(await said("kubeadm upgrade plan")).toMatch(/\nAwesome, you're up-to-date! Enjoy!\n$/);
-      expect(await said("kubeadm join 10.0.0.1:6443 --token a.b --control-plane")).toMatch(/^lab: this host was set up by the lab/);
+      expect(await said("kubeadm init")).toMatch(/ERROR FileAvailable--etc-kubernetes-manifests-etcd.yaml/);
       await lab.faults.powerOff("m1");
       expect(lab.machine("m1").processes()).toEqual([]);
       lab.faults.heal();

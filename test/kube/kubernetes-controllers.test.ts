@@ -11,6 +11,8 @@ import { freePorts } from "../peers/harness/ports.ts";
 import { ApiServer } from "./api-server.ts";
 import { BUDGETS, COUNTED, GET_BUDGETS } from "./budgets.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
+import { decide } from "../../core/kubernetes/controllers/scheduling/decision.ts";
+import type { KubeObject } from "../../core/kubernetes/schema/index.ts";
 
 const apiserver = process.env["PEER_KUBE_APISERVER"];
 const WAIT = { timeout: 60_000, interval: 500 };
@@ -59,6 +61,28 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
       await run("apply", "-f", join(import.meta.dirname, "all-types.yaml"));
     });
     afterAll(() => server.close());
+
+    it("say why a pod has no place, in the words of our scheduler", async () => {
+      const apart = {
+        requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: "kubernetes.io/hostname", labelSelector: { matchLabels: { app: "none" } } }],
+      };
+      const container = (more: object = {}): object => ({ containers: [{ name: "c", image: "nginx", ...more }] });
+      const specs = [
+        container({ resources: { requests: { cpu: "5", memory: "9Gi" } } }),
+        { ...container(), nodeSelector: { disk: "ssd" } },
+        { ...container(), nodeSelector: { disk: "ssd" }, affinity: { podAffinity: apart } },
+        { ...container(), affinity: { podAffinity: apart } },
+        { ...container(), topologySpreadConstraints: [{ maxSkew: 1, topologyKey: "zone", whenUnsatisfiable: "DoNotSchedule", labelSelector: {} }] },
+      ];
+      const items = specs.map((spec, at) => ({ apiVersion: "v1", kind: "Pod", metadata: { name: `waits-${at}` }, spec }));
+      writeFileSync(join(folder, "waiting.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
+      // a new node has a taint until the manager has looked at it
+      await expect.poll(() => run("get", "node", "n1", "-o", "jsonpath={.spec.taints}"), WAIT).toBe("");
+      await run("create", "-f", join(folder, "waiting.json"));
+      const node = JSON.parse(await run("get", "node", "n1", "-o", "json")) as KubeObject;
+      const ours = items.map((pod) => (decide(pod as KubeObject, [{ node, pods: [] }], []) as { why: string }).why);
+      await expect.poll(() => run("get", "pods", "-o", "jsonpath={range .items[*]}{.status.conditions[0].message}|{end}"), WAIT).toBe(`${ours.join("|")}|`);
+    });
 
     it("make the pods of everything that has some, and find them a place", async () => {
       const placed = async (): Promise<string[]> =>

@@ -10,6 +10,7 @@ import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { type Answer, BothApiServers } from "./both-servers.ts";
+import { ADMISSION, ADMISSION_GROUND, ADMISSION_READY } from "./questions/admission.ts";
 import { EVICTIONS } from "./questions/evictions.ts";
 import { handling, making, WATCHES } from "./questions/objects.ts";
 import { homeOf, type Manifest, type Question } from "./questions/question.ts";
@@ -120,6 +121,12 @@ describe.skipIf(program === undefined)(
 
     it("evictions ask their budgets alike", async () => {
       expect(await differences(EVICTIONS)).toEqual([]);
+    });
+
+    it("admission gives and refuses alike", async () => {
+      expect.soft(await differences(ADMISSION_GROUND)).toEqual([]);
+      await expect.poll(async () => (await servers.both(ADMISSION_READY)).map(({ status }) => status), { timeout: 30_000 }).toEqual([200, 200]);
+      expect(await differences(ADMISSION)).toEqual([]);
     });
 
     it("rules are the same, and what follows from a change", async () => {

@@ -138,8 +138,12 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
     until kubectl get nodes 2> /dev/null | grep -c ' Ready ' | grep -q 3; do sleep 0.5; done
     kubectl -n shop get configmap facts -o jsonpath='{.data.colour}'; echo
     kubectl -n shop get secret pass -o jsonpath='{.data.word}' | base64 -d; echo
-    until kubectl -n shop get deployment web --no-headers | grep ' 2/2 '; do sleep 0.5; done | wc -l`;
-  const PRACTICE_SAYS = "green\ncorrect-horse\n1\n";
+    until kubectl -n shop get deployment web --no-headers | grep ' 2/2 '; do sleep 0.5; done | wc -l
+    # its API servers did the work of scheduler and controller manager then: now it has these as pods
+    kubectl -n shop create deployment later --image nginx > /dev/null && kubectl -n shop rollout status deployment later | tail -1
+    kubectl -n shop delete deployment later > /dev/null
+    ls /etc/kubernetes/manifests | xargs`;
+  const PRACTICE_SAYS = `green\ncorrect-horse\n1\ndeployment "later" successfully rolled out\netcd.yaml kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml\n`;
 
   it("the library: a lab with TLS, and one of kubeadm", async () => {
     expect((await catalogue.list(() => false)).map(({ id, problem }) => id + problem)).toEqual(["practice", "secure"]);

@@ -192,4 +192,29 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)("drills in Chromi
     await page.getByTestId("drill-leave-go").click();
     await page.getByTestId("drill-one-scale").getByText("100 points").waitFor();
   });
+
+  test("an exam: tasks on one clock, no check and no hint while it lasts, marks at its end", async () => {
+    await page.getByTestId("exam-wish").click();
+    await page.getByText("2 drills to draw from.").waitFor();
+    expect(await violations()).toEqual([]);
+    await page.getByTestId("exam-draw").click();
+    await page.getByTestId("exam").getByText("02:00 left").waitFor();
+    await page.getByTestId("exam-begin-one-key").click();
+    const pane = page.getByTestId("drill-pane");
+    const value = await pane.locator("td").nth(1).innerText();
+    await type(`etcdctl put color ${value}; drill check`);
+    await page.getByTestId("terminal").getByText("there is no check in an exam").first().waitFor();
+    expect([await page.getByTestId("drill-hint").count(), await page.getByTestId("check-done").count()]).toEqual([0, 0]);
+    expect(await violations()).toEqual([]);
+    await page.getByTestId("drill-finish").click();
+    await page.getByTestId("drill-finish").click();
+    await page.getByTestId("exam").getByText("handed in").waitFor();
+    await page.getByTestId("exam-hand-in").click();
+    await page.getByText("1 task would get no points.").waitFor();
+    await page.getByTestId("exam-hand-in").click();
+    await page.getByTestId("exam-result").getByText("Not passed: 33 %").waitFor();
+    expect(await violations()).toEqual([]);
+    await page.getByTestId("exam-close").click();
+    await page.getByTestId("drills-list").waitFor();
+  });
 });

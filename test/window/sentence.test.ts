@@ -35,6 +35,25 @@ function cut(host: string, to: string): ActiveFault {
 }
 
 describe("what stands beside every view", () => {
+  test("the sentence tells the worst that is amiss in the control plane", () => {
+    const pods = ["m1", "m2"].flatMap((host) => ["kube-apiserver", "kube-scheduler"].map((name) => ({ host, name, pod: true }) as const));
+    const without = (down: RegExp): string =>
+      say({
+        ...base,
+        services: [...pods, { host: "m5", name: "haproxy" }].map((one) => ({
+          ...one,
+          detail: "",
+          active: down.test(`${one.host} ${one.name}`) ? "failed" : "active",
+        })),
+      });
+    expect(without(/none/)).toBe(say(base));
+    expect(without(/m1/)).toMatch(/^warn: 5 of 5 members serve. The API server is down on m1; it runs on m2, behind the load balancer. In etcd m\d leads/);
+    expect(without(/m1 kube-sch/)).toContain("The scheduler is down on m1.");
+    expect(without(/m1|scheduler/)).toMatch(/^bad: .* No scheduler runs: new pods stay Pending/);
+    expect(without(/haproxy/)).toContain("The load balancer on m5 is down: kubectl through it is refused; API servers run on m1 and m2.");
+    expect(without(/./)).toContain("No API server runs");
+  });
+
   test("cuts that belong together are one fault to read and to undo", () => {
     const hosts = ["m1", "m2", "m3", "m4"];
     const both = (a: string, b: string): ActiveFault[] => [cut(a, b), cut(b, a)];

@@ -62,7 +62,7 @@ beforeEach(async () => {
   for (const [name, own] of Object.entries(tolerations))
     await make("pods", "default", {
       metadata: { name },
-      spec: { nodeName: "m2", terminationGracePeriodSeconds: 30, containers: [{ name: "c" }], tolerations: own },
+      spec: { nodeName: "m2", terminationGracePeriodSeconds: 30, containers: [{ name: "c", image: "nginx" }], tolerations: own },
     });
   cluster.start();
   await expect.poll(() => cluster.filled).toBe(true);

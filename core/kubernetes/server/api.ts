@@ -77,7 +77,8 @@ export class Api {
       plugins: options.plugins ?? new Set(USUAL_PLUGINS),
       changed: (plugin) => this.trace.current?.admitted.push(plugin),
       find: (group, plural, namespace, name) => this.named(group, plural)!.reads.get(namespace, name, "").catch(orUndefined),
-      list: async (group, plural, namespace) => (await this.named(group, plural)!.reads.list(namespace, EVERYTHING)).items,
+      // Kubernetes' plugins ask through a client of their own: that is no step of the request's way
+      list: async (group, plural, namespace) => (await this.trace.outside(() => this.named(group, plural)!.reads.list(namespace, EVERYTHING))).items,
       cached: async (group, plural) =>
         (await this.trace.outside(() => this.named(group, plural)!.reads.list("", { ...EVERYTHING, resourceVersion: "0" }))).items,
       changeQuota: async ({ metadata }, dryRun, make) => {

@@ -173,9 +173,7 @@ describe("what an API server tells", () => {
   it("says how far each cache is, and once more only when that is news", async () => {
     await maps.reads.list("", { ...EVERYTHING, resourceVersion: "0" });
     trace.start();
-    expect(records("caches").at(-1)!.caches).toMatchObject(
-      [{ resource: "namespaces" }, { resource: "configmaps", revision: store.revision, objects: 0, state: "watching" }].slice(-1),
-    );
+    expect(records("caches").at(-1)!.caches.at(-1)).toMatchObject({ resource: "configmaps", revision: store.revision, objects: 0, state: "watching" });
     const before = records("caches").length;
     clock.go(3000);
     expect(records("caches")).toHaveLength(before);

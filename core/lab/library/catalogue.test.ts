@@ -117,7 +117,7 @@ describe("the library", () => {
     [{ addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] }, "a host that can be none"],
     [{ addresses: [{ host: "m1", address: "0.0.0.0", clientPort: 1, peerPort: 2 }] }, "not on loopback"],
     [{ shape: { ...shape, voters: 99 } }, "no lab can have"],
-    [{ version: 3 }, "was written by a later release of Quorum Lab: it has version 3"],
+    [{ version: 4 }, "was written by a later release of Quorum Lab: it has version 4"],
     [{ shape: { ...shape, etcd: "3.5" } }, "a shape that this program does not know"],
     [{ version: "1" }, "of no version"],
   ])("refuses a lab.json that %j", (change, words) => {

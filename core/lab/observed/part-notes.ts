@@ -1,4 +1,4 @@
-/** Kubernetes' share of the timeline: parts that begin, end and lead, nodes that are given up, pods that are evicted. Pure. */
+/** Kubernetes' share of the timeline: parts that begin, end and lead, nodes that are given up, pods that are evicted. */
 import type { RequestFact } from "../../ground/probe/apiserver-channel.ts";
 import { isPart, LEADS, PART_WORDS, type PartView } from "../contract/parts.ts";
 import type { ServiceView, TimelineEvent } from "../contract/state.ts";
@@ -8,10 +8,37 @@ import type { Note } from "../faults/lab-faults.ts";
 const standing = (part: ServiceView | undefined): ServiceView["active"] =>
   part?.active === "activating" ? (part.detail === "auto-restart" ? "failed" : "inactive") : (part?.active ?? "inactive");
 
-export function partNotes(before: readonly ServiceView[], now: readonly ServiceView[]): Note[] {
-  const same = (a: ServiceView) => (b: ServiceView) => a.host === b.host && a.name === b.name;
-  const gone = before.filter((one) => !now.some(same(one))).map((one): ServiceView => ({ ...one, active: "inactive" }));
-  return [...now, ...gone].filter(isPart).flatMap((part) => turned(before.find(same(part)), part) ?? []);
+/** A part that has failed is taken to run again when it has not failed anew for so long. */
+export const STEADY_MS = 3000;
+
+export class PartNotes {
+  /** as each was last told of */
+  private readonly told = new Map<string, PartView>();
+  /** of those that had failed: since when they run */
+  private readonly trying = new Map<string, number>();
+
+  /** It is to be asked again after STEADY_MS, whether or not anything changes. */
+  get waits(): boolean {
+    return this.trying.size > 0;
+  }
+
+  /** A part that is started again and again has failed once. */
+  of(services: readonly ServiceView[], now: number): Note[] {
+    const parts = new Map(services.filter(isPart).map((part) => [`${part.host}/${part.name}`, part]));
+    for (const [name, part] of this.told) if (!parts.has(name)) parts.set(name, { ...part, active: "inactive" });
+    return [...parts].flatMap(([name, part]) => {
+      const was = this.told.get(name);
+      const since = this.trying.get(name) ?? now;
+      this.trying.delete(name);
+      if (standing(was) === "failed" && part.active === "activating") return [];
+      if (standing(was) === "failed" && part.active === "active" && part.detail !== LEADS && now - since < STEADY_MS) {
+        this.trying.set(name, since);
+        return [];
+      }
+      this.told.set(name, part);
+      return turned(was, part) ?? [];
+    });
+  }
 }
 
 function turned(was: ServiceView | undefined, part: PartView): Note | undefined {

@@ -1,0 +1,40 @@
+import { expect, it } from "vitest";
+import { readConfiguration } from "./configuration.ts";
+
+const TEXT = `defaults
+    mode http
+    timeout server 35s # of every backend
+frontend api
+    bind *:6443
+    mode tcp
+    default_backend planes
+backend planes
+    mode tcp
+    option httpchk GET /healthz
+    default-server inter 500 fall 2
+    server m1 10.0.0.1:6443 check check-ssl verify none
+    server m2 10.0.0.2:6443 backup
+`;
+const alerts = (right: string, wrong: string): readonly string[] => readConfiguration(TEXT.replace(right, wrong), "h.cfg").alerts;
+
+it("a backend has what defaults say, and a server what default-server says; also in a file from Windows", () => {
+  for (const text of [TEXT, TEXT.replaceAll("\n", "\r\n")])
+    expect(readConfiguration(text, "h.cfg")).toMatchObject({
+      alerts: [],
+      proxies: [
+        { binds: [{ host: "*", port: 6443 }], backend: "planes" },
+        {
+          path: "/healthz",
+          idleMs: 35_000,
+          servers: [{ check: { tls: true, port: 6443, everyMs: 500, rise: 2, fall: 2 } }, { backup: true, check: undefined }],
+        },
+      ],
+    });
+});
+
+it("a slip is refused with its line", () => {
+  expect(alerts("bind *", "bnd *")).toEqual(["parsing [h.cfg:5] : unknown keyword 'bnd' in 'frontend' section"]);
+  expect(alerts("backup", "bakup")).toEqual(["parsing [h.cfg:13] : 'server planes/m2' : unknown keyword 'bakup'."]);
+  expect(alerts("backend planes\nbackend", "backend plane\nbackend")).toEqual(["Proxy 'api': unable to find required default_backend: 'plane'."]);
+  expect(alerts("    mode tcp\n", "")).toEqual([expect.stringContaining("http frontend 'api' tries to use incompatible tcp backend")]);
+});

@@ -1,0 +1,45 @@
+/** A lab of the template "empty hosts" for a test, and lines typed on it. */
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { nodeClock } from "../../core/ground/platform/node/clock.ts";
+import { labPrograms } from "../../core/hosts/shell/programs.ts";
+import { runScript } from "../../core/hosts/shell/script-runner.ts";
+import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
+
+const etcdProgram = process.env["OUR_ETCD"] ?? resolve("dist/bin/etcd");
+export const isBuilt = existsSync(etcdProgram);
+
+export class EmptyHosts {
+  lab!: Lab;
+  folder = "";
+
+  async start(spare: number): Promise<void> {
+    this.folder = mkdtempSync(join(tmpdir(), "quorum-lab-empty-"));
+    this.lab = await createLab({
+      folder: join(this.folder, "lab"),
+      name: "empty",
+      members: spare,
+      shape: { voters: 0, learners: 0, spare, tls: true, auth: false, etcd: "3.6", flags: "3.6", flavour: "kubeadm", kubernetes: true, empty: true },
+      version: "0",
+      clock: nodeClock,
+      spawnMember: spawnNodeMember,
+      etcdProgram,
+      programs: labPrograms,
+    });
+    this.lab.start();
+  }
+
+  async close(): Promise<void> {
+    await this.lab.close("discard");
+    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  /** @returns what it printed, and where it failed what it said of that, with its status */
+  readonly typed = async (script: string, host = "m1"): Promise<string> => {
+    const terminal = new CapturingTerminal();
+    const status = await runScript(script, { world: this.lab.world, host: this.lab.machine(host), terminal }, new AbortController().signal);
+    return `${terminal.stdout.toString()}${status === 0 ? "" : `${terminal.stderr.toString()}(status ${status})`}`;
+  };
+}

@@ -1,0 +1,76 @@
+/** Kubernetes' page on highly available clusters, typed on empty hosts; then its parts are broken, as the window does it. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { causesOf } from "../../core/lab/contract/causes.ts";
+import { LEADS } from "../../core/lab/contract/parts.ts";
+import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
+
+const WAIT = { timeout: 120_000, interval: 300 };
+
+describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { timeout: 300_000 }, () => {
+  const hosts = new EmptyHosts();
+  const { typed } = hosts;
+  const state = () => hosts.lab.snapshot().state;
+  const leaderOf = (part: string): string | undefined => state().services.find(({ name, detail }) => name === part && detail === LEADS)?.host;
+  const whyOf = (words: RegExp): string[] => {
+    const event = state().timeline.findLast(({ text }) => words.test(text));
+    return event === undefined ? [] : causesOf(state(), event).map(({ host, text }) => `${host}: ${text}`);
+  };
+
+  beforeAll(() => hosts.start(5), 60_000);
+  afterAll(() => hosts.close(), 60_000);
+
+  it("is refused where no container runtime runs", async () => {
+    const said = await typed("systemctl stop containerd; kubeadm init; code=$?; systemctl start containerd; exit $code");
+    expect(said).toMatch(/container runtime[^]*\(status 1\)$/);
+    expect(await typed("ls -A /etc/kubernetes/manifests")).toBe("");
+  });
+
+  it("has three control planes and a worker behind a load balancer", async () => {
+    expect(await typed(readFileSync(join(import.meta.dirname, "documented-ha.sh"), "utf8"))).toMatch(/node\/m4 condition met\n$/);
+    expect(await typed("cat before-network.txt")).toMatch(/\nm1 +NotReady +control-plane /);
+    expect(await typed("kubectl get nodes --no-headers | awk '{print $1, $2, $3}'")).toBe(
+      "m1 Ready control-plane\nm2 Ready control-plane\nm3 Ready control-plane\nm4 Ready <none>\n",
+    );
+    await typed("kubectl create deployment web --image nginx --replicas 2; kubectl rollout status deployment web");
+    expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName}'")).toBe("m4 m4");
+  });
+
+  it("lets no host join twice, or by a wrong hash", async () => {
+    const command = (await typed("kubeadm token create --print-join-command")).trim();
+    expect(await typed(command, "m4")).toMatch(/ERROR FileAvailable--etc-kubernetes-kubelet.conf[^]*ERROR Port-10250[^]*\(status 1\)$/);
+    await typed("grep cluster-endpoint /etc/hosts | ssh m5 'cat >> /etc/hosts'");
+    expect(await typed(command.replace(/sha256:\w+/, `sha256:${"0".repeat(64)}`), "m5")).toMatch(/cluster CA found in cluster-info ConfigMap is invalid/);
+  });
+
+  it("hands the scheduler's lease on when its holder has a wrong setting, and tells why", async () => {
+    const first = leaderOf("kube-scheduler")!;
+    await hosts.lab.execute("fault.part", { host: first, part: "kube-scheduler" });
+    await expect.poll(() => leaderOf("kube-scheduler") ?? first, WAIT).not.toBe(first);
+    await expect
+      .poll(() => whyOf(/scheduler has failed with exit code 1: .*unknown flag/), WAIT)
+      .toEqual([`${first}: the scheduler of ${first} has a wrong setting`]);
+    expect(whyOf(/scheduler has taken the lease/).at(-1)).toBe(`${first}: the scheduler of ${first} has a wrong setting`);
+    hosts.lab.faults.heal();
+    await expect.poll(() => state().services.filter(({ name, active }) => name === "kube-scheduler" && active === "active"), WAIT).toHaveLength(3);
+  });
+
+  it("is out of reach while the load balancer is wrong", async () => {
+    await hosts.lab.execute("fault.part", { host: "m5", part: "haproxy" });
+    await expect.poll(() => typed("kubectl get namespace default -o name"), WAIT).toMatch(/\(status 1\)$/);
+    hosts.lab.faults.heal();
+    await expect.poll(() => typed("kubectl get namespace default -o name"), WAIT).toBe("namespace/default\n");
+  });
+
+  it("survives the loss of the control plane whose controllers work", async () => {
+    await expect.poll(() => leaderOf("kube-controller-manager"), WAIT).toBeDefined();
+    const lost = leaderOf("kube-controller-manager")!;
+    const left = lost === "m1" ? "m2" : "m1";
+    await hosts.lab.faults.powerOff(lost);
+    const kubectl = (words: string): Promise<string> => typed(`kubectl --kubeconfig /etc/kubernetes/admin.conf ${words}`, left);
+    await expect.poll(() => kubectl("scale deployment web --replicas 3"), WAIT).toBe("deployment.apps/web scaled\n");
+    await expect.poll(() => kubectl("get deployment web -o jsonpath={.status.readyReplicas}"), WAIT).toBe("3");
+    expect(whyOf(/controller manager has taken the lease/)[0]).toMatch(new RegExp(`^${lost}: the controller manager has `));
+  });
+});
