@@ -69,7 +69,7 @@ spec:
   replicas: 1
   template:
     metadata: {labels: {app: old}}
-    spec: {containers: [{name: c, image: busybox}]}
+    spec: {containers: [{name: c, image: busybox, command: [sleep, infinity]}]}
 ---
 apiVersion: apps/v1
 kind: ReplicaSet
@@ -79,7 +79,7 @@ spec:
   selector: {matchLabels: {app: lone}}
   template:
     metadata: {labels: {app: lone}}
-    spec: {containers: [{name: c, image: busybox}]}
+    spec: {containers: [{name: c, image: busybox, command: [sleep, infinity]}]}
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -88,7 +88,7 @@ spec:
   selector: {matchLabels: {app: agent}}
   template:
     metadata: {labels: {app: agent}}
-    spec: {containers: [{name: c, image: busybox}]}
+    spec: {containers: [{name: c, image: busybox, command: [sleep, infinity]}]}
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -146,7 +146,7 @@ subsets: [{addresses: [{ip: 192.0.2.7}], ports: [{port: 5432}]}]
 apiVersion: v1
 kind: Pod
 metadata: {name: single, namespace: shop}
-spec: {containers: [{name: c, image: busybox}]}
+spec: {containers: [{name: c, image: busybox, command: [sleep, infinity]}]}
 ---
 apiVersion: coordination.k8s.io/v1
 kind: Lease

@@ -7,6 +7,8 @@ localAPIEndpoint:
 nodeRegistration:
   name: m1
   criSocket: unix:///var/run/containerd/containerd.sock
+patches:
+  directory: patches
 ---
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration

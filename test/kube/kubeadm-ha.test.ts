@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { causesOf } from "../../core/lab/contract/causes.ts";
 import { LEADS } from "../../core/lab/contract/parts.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
+import { isLoopback, listening } from "../member/harness/listeners.ts";
 
 const WAIT = { timeout: 120_000, interval: 300 };
 
@@ -37,11 +38,57 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName}'")).toBe("m4 m4");
   });
 
+  it.runIf(process.platform === "linux")("listens on no network of the machine, although haproxy is told to bind *", () => {
+    expect(listening()).toContain(`${hosts.lab.machine("m5").address}:6443`);
+    expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
+  });
+
   it("lets no host join twice, or by a wrong hash", async () => {
     const command = (await typed("kubeadm token create --print-join-command")).trim();
     expect(await typed(command, "m4")).toMatch(/ERROR FileAvailable--etc-kubernetes-kubelet.conf[^]*ERROR Port-10250[^]*\(status 1\)$/);
     await typed("grep cluster-endpoint /etc/hosts | ssh m5 'cat >> /etc/hosts'");
     expect(await typed(command.replace(/sha256:\w+/, `sha256:${"0".repeat(64)}`), "m5")).toMatch(/cluster CA found in cluster-info ConfigMap is invalid/);
+  });
+
+  it("lets in a user by a signed request, and a service account by the token of a Secret", async () => {
+    const said = await typed(`
+      set -e
+      openssl genrsa -out jane.key 2048 && openssl req -new -key jane.key -subj /CN=jane -out jane.csr
+      kubectl apply -f - > /dev/null <<END
+{apiVersion: certificates.k8s.io/v1, kind: CertificateSigningRequest, metadata: {name: jane},
+ spec: {request: $(base64 -w0 jane.csr), signerName: kubernetes.io/kube-apiserver-client, usages: [client auth]}}
+---
+{apiVersion: v1, kind: Secret, type: kubernetes.io/service-account-token, metadata: {name: lasting, annotations: {kubernetes.io/service-account.name: default}}}
+END
+      kubectl certificate approve jane
+      wanted() { until kubectl get $1 -o jsonpath="$2" | grep .; do sleep 0.2; done | base64 -d; }
+      wanted csr/jane '{.status.certificate}' > jane.crt
+      asked() { curl -sk "$@" https://cluster-endpoint:6443/api/v1/nodes | jq -r .message | cut -d'"' -f2; }
+      asked --cert jane.crt --key jane.key
+      token=$(wanted secret/lasting '{.data.token}')
+      asked -H "Authorization: Bearer $token"
+      kubectl delete secret lasting
+      until [ "$(asked -H "Authorization: Bearer $token")" = Unauthorized ]; do sleep 0.2; done`);
+    expect(said).toBe(`certificatesigningrequest.certificates.k8s.io/jane approved\njane\nsystem:serviceaccount:default:default\nsecret "lasting" deleted\n`);
+  });
+
+  it("has pods that fail as their spec says, and shows what an apply would change", async () => {
+    await typed(`
+      kubectl run misspelt --image ngnix; kubectl run exits --image busybox -- sh -c 'exit 1'
+      kubectl run lacks --image nginx --dry-run=client -o json | jq '.spec.containers[0].envFrom = [{configMapRef: {name: "gone"}}]' | kubectl create -f -`);
+    for (const [pod, state] of Object.entries({ misspelt: "ImagePullBackOff", lacks: "CreateContainerConfigError", exits: "CrashLoopBackOff" }))
+      await expect.poll(() => typed(`kubectl get pod ${pod}`), WAIT).toContain(state);
+    expect(await typed("kubectl events --for pod/lacks --types Warning")).toMatch(/Warning +Failed +Pod\/lacks +Error: configmap "gone" not found/);
+    const map = (value: string): string => `kubectl create configmap c --from-literal a=${value} --dry-run=client -o yaml`;
+    expect(await typed(`${map("1")} | kubectl apply -f -; ${map("1")} | kubectl diff -f -`)).toBe("configmap/c created\n");
+    expect((await typed(`${map("2")} | kubectl diff -f -`)).match(/^[-+] .*|\(status.*/gm)).toEqual(['-  a: "1"', '+  a: "2"', "(status 1)"]);
+  });
+
+  it("has kubelets that fail for what is wrong with them", async () => {
+    await hosts.lab.execute("fault.part", { host: "m4", part: "kubelet" });
+    await expect.poll(() => typed("journalctl -u kubelet", "m4"), WAIT).toMatch(/unable to load client CA file .*ca\.cert/);
+    hosts.lab.faults.heal();
+    await expect.poll(() => typed("systemctl is-active kubelet", "m4"), WAIT).toBe("active\n");
   });
 
   it("hands the scheduler's lease on when its holder has a wrong setting, and tells why", async () => {

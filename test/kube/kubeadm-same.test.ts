@@ -14,6 +14,12 @@ const program = join(dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none")
 const CONFIG = join(import.meta.dirname, "kubeadm-config.yaml");
 const INIT = ["init", "--dry-run", "--skip-phases", "preflight", "--config"];
 
+const PATCHES = {
+  "kube-scheduler.yaml": "spec:\n  containers:\n    - name: kube-scheduler\n      resources: { requests: { memory: 64Mi } }\n",
+  "kube-apiserver0+json.json": '[{"op": "add", "path": "/spec/containers/0/command/-", "value": "--v=2"}]',
+  "kubeletconfiguration+merge.yaml": "maxPods: 50\n",
+};
+
 interface Run {
   readonly said: string;
   readonly folder: string;
@@ -25,7 +31,7 @@ describe.skipIf(!existsSync(program) || !isBuilt)("Kubernetes' own kubeadm besid
 
   const real = (...args: string[]): string => {
     const env = { HOME: hosts.folder, KUBEADM_INIT_DRYRUN_DIR: join(hosts.folder, "dry") };
-    const { stdout, stderr, status } = spawnSync(program, args, { env, encoding: "utf8" });
+    const { stdout, stderr, status } = spawnSync(program, args, { env, cwd: hosts.folder, encoding: "utf8" });
     return status === 0 ? stdout : `${stdout}${stderr}(status ${status})`;
   };
   /** Both are to give the same to this. */
@@ -46,6 +52,10 @@ describe.skipIf(!existsSync(program) || !isBuilt)("Kubernetes' own kubeadm besid
     const { files } = hosts.lab.machine("m1");
     mkdirSync(join(hosts.folder, "dry"));
     writeFileSync(files.real("/root/config.yaml"), readFileSync(CONFIG));
+    for (const folder of [hosts.folder, files.real("/root")]) {
+      mkdirSync(join(folder, "patches"));
+      for (const [name, text] of Object.entries(PATCHES)) writeFileSync(join(folder, "patches", name), text);
+    }
     const said = await hosts.typed(`kubeadm ${INIT.join(" ")} config.yaml`);
     const folder = files.real(/"(\/etc\/kubernetes\/tmp\/[^"/]+)"/.exec(said)?.[1] ?? said);
     runs = [

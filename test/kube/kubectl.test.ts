@@ -90,6 +90,13 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
           "create job hello --image=busybox --dry-run=client -o yaml -- echo hi",
           "create cronjob c --image=busybox --schedule=@daily --dry-run=client -o yaml -- date",
           "create job a",
+          "run web --image=nginx --port=80 --expose --dry-run=client -o name",
+          "run web --image=nginx --expose",
+          "create quota q --hard=pods=2,cpu=1 --dry-run=client -o yaml",
+          "create priorityclass high --value=10 --dry-run=client -o yaml",
+          "events -n kube-public",
+          "events --for node/m1 --types=Normal",
+          "events --types=odd",
         ],
         ...[
           "describe node m1",
@@ -355,6 +362,12 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
         unknown,
       );
       expect(await refused("-n", "shop", "exec", "single", "--", "ls")).toContain("pod single is pretended on node m1: no container of it runs");
+    });
+
+    comparison?.("debugs a pod by a container that is pretended too, and is told why no port is forwarded (KUBECTL: one of version 1.32)", async () => {
+      await run("-n", "shop", "debug", "single", "--image=busybox", "--container=looks", "--profile=general", "--", "sleep", "100");
+      await comesTo("looks", ".status.ephemeralContainerStatuses[0].name", "pod", "single");
+      expect(await refused("-n", "shop", "port-forward", "single", ":80")).toContain("there is nothing for portforward to reach");
     });
 
     it("empties a namespace that it deletes", async () => {

@@ -79,8 +79,9 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
       // a new node has a taint until the manager has looked at it
       await expect.poll(() => run("get", "node", "n1", "-o", "jsonpath={.spec.taints}"), WAIT).toBe("");
       await run("create", "-f", join(folder, "waiting.json"));
-      const node = JSON.parse(await run("get", "node", "n1", "-o", "json")) as KubeObject;
-      const ours = items.map((pod) => (decide(pod as KubeObject, [{ node, pods: [] }], []) as { why: string }).why);
+      const nodes = (JSON.parse(await run("get", "nodes", "-o", "json")) as { items: KubeObject[] }).items;
+      const places = nodes.map((node) => ({ node, pods: [] }));
+      const ours = items.map((pod) => (decide(pod as KubeObject, places, []) as { why: string }).why);
       await expect.poll(() => run("get", "pods", "-o", "jsonpath={range .items[*]}{.status.conditions[0].message}|{end}"), WAIT).toBe(`${ours.join("|")}|`);
     });
 

@@ -114,7 +114,7 @@ describe.skipIf(!able)("a lab whose hosts listen on all of their addresses (Linu
     return changed;
   }
 
-  it.each(LAB_TEMPLATES.map((one) => one.id).filter((id) => id !== "from-nothing"))(
+  it.each(LAB_TEMPLATES.filter(({ shape }) => shape.voters > 0).map(({ id }) => id))(
     "%s: each host has its own address, and the machine's networks hear nothing",
     async (template) => {
       const lab = await make(template);

@@ -2,7 +2,7 @@
  * kube-scheduler and kube-controller-manager in their containers. Each reads its flags and its kubeconfig, answers its probes, waits
  * for its lease, and works through the API server as whoever it is there. They run in the lab's process: six more would take 400 MB.
  */
-import { randomUUID } from "node:crypto";
+import { createPrivateKey, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:https";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
@@ -150,7 +150,8 @@ export class ElectedPart implements RunningService {
       }
     };
     const ms = (flag: string, usual: string): number => parsed(flag, () => parseDuration(flags.get(flag) ?? usual) / 1e6);
-    for (const flag of ["client-ca-file", "requestheader-client-ca-file", "service-account-private-key-file"]) file(flag);
+    for (const flag of ["client-ca-file", "requestheader-client-ca-file"]) file(flag);
+    const accountKey = file("service-account-private-key-file");
     const [cert, key] = [file("cluster-signing-cert-file"), file("cluster-signing-key-file")];
     const named = (flags.get("controllers") ?? "*")
       .split(",")
@@ -161,6 +162,7 @@ export class ElectedPart implements RunningService {
       ...(cert !== "" && {
         signing: { authority: parsed("cluster-signing-key-file", () => Authority.of(cert, key)), durationMs: ms("cluster-signing-duration", "8760h") },
       }),
+      ...(accountKey !== "" && { accountKey: parsed("service-account-private-key-file", () => createPrivateKey(accountKey)) }),
       ...(podRange !== undefined && { podRange }),
       nodeGraceMs: ms("node-monitor-grace-period", "40s"),
       isOn: (one) => named.includes(one) || (named.includes("*") && !named.includes(`-${one}`) && one !== "bootstrapsigner" && one !== "tokencleaner"),

@@ -3,7 +3,6 @@
  * mend what is not as it should be; a write is followed by a look only when the mirror has come to it.
  */
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { TOKEN_TYPE } from "../client/bootstrap-tokens.ts";
 import { type KubeObject, RESOURCES } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { type DeleteOptions, PLAIN_DELETE } from "../server/delete-options.ts";
@@ -21,7 +20,7 @@ export const MIRRORED = {
   endpoints: {},
   serviceaccounts: {},
   configmaps: { "metadata.name": "kube-root-ca.crt" },
-  secrets: { type: TOKEN_TYPE },
+  secrets: {},
   resourcequotas: {},
   deployments: {},
   replicasets: {},

@@ -12,6 +12,7 @@ import { IDLE_MS, manage } from "./manager.ts";
 import { PretendedNode } from "./pretended/node.ts";
 import { PretendedPods } from "./pretended/pods.ts";
 import { Scheduler } from "./scheduling/scheduler.ts";
+import type { KeyObject } from "node:crypto";
 
 export interface ControllersOptions extends ApiAddress {
   readonly api: Api;
@@ -25,6 +26,8 @@ export interface ControllersOptions extends ApiAddress {
   readonly address: string;
   /** what pods verify the API server by; "": not known */
   readonly rootCa: string;
+  /** signs the tokens in Secrets */
+  readonly accountKey: KeyObject | undefined;
   /** --quorum-lab-controllers; without them this only makes what every cluster has */
   readonly work: boolean;
   /** told once what every cluster has is there */
@@ -66,7 +69,7 @@ export class Controllers {
     const [node, pods, scheduler] = [new PretendedNode(cluster, machine), new PretendedPods(cluster, machine), new Scheduler(cluster)];
     const [manages, schedules] = [this.elect("kube-controller-manager"), this.elect("kube-scheduler")];
     cluster.repeat(async () => Math.min(await node.sync(), await pods.sync()));
-    manage(cluster, { rootCa: options.rootCa, isOn: () => true }, manages);
+    manage(cluster, { rootCa: options.rootCa, accountKey: options.accountKey, isOn: () => true }, manages);
     cluster.repeat(async () => (schedules() ? scheduler.sync() : IDLE_MS));
   }
 

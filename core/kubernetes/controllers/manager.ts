@@ -19,12 +19,16 @@ import { syncReplicaSets } from "./replicaset.ts";
 import { syncStatefulSets } from "./statefulset.ts";
 import { cleanTokens, ClusterInfoSigner } from "./tokens.ts";
 import { syncVolumes } from "./volumes.ts";
+import type { KeyObject } from "node:crypto";
+import { fillAccountSecrets } from "./account-secrets.ts";
 
 export interface ManagerOptions {
   /** what pods verify the API server by; "": not known */
   readonly rootCa: string;
   /** absent: no certificate request is approved or signed */
   readonly signing?: Signing;
+  /** --service-account-private-key-file; absent: no Secret is given a token */
+  readonly accountKey?: KeyObject | undefined;
   /** --cluster-cidr, where nodes are to get a part of it */
   readonly podRange?: string;
   /** --node-monitor-grace-period */
@@ -41,7 +45,7 @@ const AGAIN_MS = 1000;
 
 /** @param leads nothing is done while it says no */
 export function manage(cluster: Cluster, options: ManagerOptions, leads: () => boolean = () => true): void {
-  const { rootCa, signing, podRange, isOn } = options;
+  const { rootCa, signing, podRange, accountKey, isOn } = options;
   const [claims, leftOut] = [new Map<string, string>(), new Map<string, number>()];
   const nodes = new NodeLifecycle(cluster, options.nodeGraceMs);
   const signer = new ClusterInfoSigner(cluster);
@@ -50,6 +54,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
   const controllers: Readonly<Record<string, (cluster: Cluster) => Promise<unknown> | undefined>> = {
     bootstrapsigner: () => signer.sync(),
     tokencleaner: cleanTokens,
+    "serviceaccount-token": () => accountKey && fillAccountSecrets(cluster, accountKey, rootCa),
     csrapproving: () => signing && approveRequests(cluster),
     csrsigning: () => signing && signRequests(cluster, signing),
     nodeipam: () => (podRange === undefined ? undefined : giveRanges(cluster, podRange)),

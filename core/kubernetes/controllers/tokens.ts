@@ -1,5 +1,5 @@
 /** Bootstrap tokens (kubernetes pkg/controller/bootstrap): each signs the map cluster-info, and goes when its time is over. */
-import { secretText, SIGNATURE_KEY, signatureOf } from "../client/bootstrap-tokens.ts";
+import { secretText, SIGNATURE_KEY, signatureOf, TOKEN_TYPE } from "../client/bootstrap-tokens.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { type JsonMap, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
@@ -10,7 +10,8 @@ const LOOK_MS = 30_000;
 /** kubeadm makes the map right after the first token. */
 const MISSING_MS = 500;
 
-const tokensOf = (cluster: Cluster): KubeObject[] => cluster.all("secrets").filter(({ metadata }) => metadata.namespace === "kube-system");
+const tokensOf = (cluster: Cluster): KubeObject[] =>
+  cluster.all("secrets").filter(({ metadata, type }) => metadata.namespace === "kube-system" && type === TOKEN_TYPE);
 const isOver = (token: KubeObject, now: number): boolean => Date.parse(secretText(token, "expiration")) <= now;
 
 export async function cleanTokens(cluster: Cluster): Promise<void> {

@@ -1,5 +1,5 @@
 /**
- * The way to a node's kubelet, for logs, exec, attach and port-forward (kubernetes pkg/kubelet/client, apimachinery util/proxy): HTTPS to
+ * The way to a node's kubelet, for logs and exec (kubernetes pkg/kubelet/client, apimachinery util/proxy): HTTPS to
  * the node's address and port, with this server's certificate. Where nobody listens there the client is told what dialling said.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -20,7 +20,6 @@ export interface KubeletCredentials {
 
 const PORT = 10_250;
 const DIAL_MS = 10_000;
-const PATHS: Readonly<Record<string, string>> = { exec: "exec", attach: "attach", portforward: "portForward" };
 
 /** Where a pod's kubelet listens, and what it calls the pod's streams there. */
 export interface KubeletPlace {
@@ -48,12 +47,7 @@ export class KubeletDoor {
     const container = passed.get("container") ?? "";
     passed.delete("container");
     const rest = passed.size === 0 ? "" : `?${passed.toString()}`;
-    const step =
-      subresource === "log"
-        ? `containerLogs/${namespace}/${name}/${containerOf(pod, container)}`
-        : subresource === "portforward"
-          ? `portForward/${namespace}/${name}`
-          : `${PATHS[subresource]!}/${namespace}/${name}/${containerOf(pod, container)}`;
+    const step = `${subresource === "log" ? "containerLogs" : subresource}/${namespace}/${name}/${containerOf(pod, container)}`;
     return { host: String(host["address"]), port: numberAt(node, "status.daemonEndpoints.kubeletEndpoint.Port", 0) || PORT, path: `/${step}${rest}` };
   }
 

@@ -34,6 +34,8 @@ const DEFAULT_S = 3600;
 const REQUESTS = { group: "authentication.k8s.io", plural: "tokenrequests", kind: "TokenRequest" };
 const BOUND: Readonly<Record<string, string>> = { Pod: "pods", Secret: "secrets", Node: "nodes" };
 const EXTRA = "authentication.kubernetes.io/";
+const LEGACY_ISSUER = "kubernetes/serviceaccount";
+const LEGACY_CLAIM = "kubernetes.io/serviceaccount/";
 const ES: Readonly<Record<string, string>> = { prime256v1: "256", secp384r1: "384", secp521r1: "512" };
 
 /** How a key is named in a token's header: the hash of its DER form. */
@@ -55,6 +57,20 @@ function algorithmOf(key: KeyObject): { readonly name: string; readonly hash: st
 }
 
 const part = (value: unknown): string => Buffer.from(JSON.stringify(value)).toString("base64url");
+
+/** The claims as a JWT. */
+function signed(key: KeyObject, claims: JsonMap): string {
+  const algorithm = algorithmOf(key);
+  const text = `${part({ alg: algorithm.name, kid: keyId(key) })}.${part(claims)}`;
+  return `${text}.${sign(algorithm.hash, Buffer.from(text), { key, dsaEncoding: "ieee-p1363" }).toString("base64url")}`;
+}
+
+/** A token that lives in a Secret: it has no end and no audience, and holds while the Secret has it. */
+export function secretToken(key: KeyObject, { metadata: { namespace = "", name = "", uid = "" } }: KubeObject, secret: string): string {
+  const own = { namespace, "secret.name": secret, "service-account.name": name, "service-account.uid": uid };
+  const claims = Object.fromEntries(Object.entries(own).map(([claim, value]) => [LEGACY_CLAIM + claim, value]));
+  return signed(key, { iss: LEGACY_ISSUER, ...claims, sub: `system:serviceaccount:${namespace}:${name}` });
+}
 
 export class ServiceAccountTokens {
   private readonly known: readonly { readonly key: KeyObject; readonly id: string; readonly algorithm: { readonly name: string; readonly hash: string } }[];
@@ -101,17 +117,8 @@ export class ServiceAccountTokens {
       apiVersion: "authentication.k8s.io/v1",
       metadata: { name, namespace, creationTimestamp: timeText(now * 1000) },
       spec: { audiences, expirationSeconds: seconds, boundObjectRef: isMap(reference) ? reference : null },
-      status: { token: this.signed(claims), expirationTimestamp: timeText((now + seconds) * 1000) },
+      status: { token: signed(this.keys.signing!, claims), expirationTimestamp: timeText((now + seconds) * 1000) },
     };
-  }
-
-  /** The claims as a JWT: of a token that a client keeps, or one that lives in a Secret. */
-  signed(claims: JsonMap): string {
-    const key = this.keys.signing;
-    if (key === undefined) throw new RangeError("no key to sign with");
-    const algorithm = algorithmOf(key);
-    const text = `${part({ alg: algorithm.name, kid: keyId(key) })}.${part(claims)}`;
-    return `${text}.${sign(algorithm.hash, Buffer.from(text), { key, dsaEncoding: "ieee-p1363" }).toString("base64url")}`;
   }
 
   /** @param audiences who asks; empty: this server */
@@ -119,6 +126,7 @@ export class ServiceAccountTokens {
     const claims = this.read(token);
     if (claims === undefined) return undefined;
     if ("failure" in claims) return { failure: String(claims["failure"]) };
+    if (claims["iss"] === LEGACY_ISSUER) return this.judgeLegacy(token, (claim) => String(claims[LEGACY_CLAIM + claim]));
     const now = this.clock.now() / 1000;
     const asked = audiences.length > 0 ? audiences : this.keys.audiences;
     const given = [claims["aud"] ?? []].flat().map(String);
@@ -150,6 +158,15 @@ export class ServiceAccountTokens {
     return { user: serviceAccountUser(namespace, name, uid, extra), audiences: fitting };
   }
 
+  private async judgeLegacy(token: string, claim: (name: string) => string): Promise<Judgement> {
+    const [namespace, name, uid] = [claim("namespace"), claim("service-account.name"), claim("service-account.uid")];
+    const secret = await this.find("", "secrets", namespace, claim("secret.name"));
+    const account = await this.find("", "serviceaccounts", namespace, name);
+    if (textAt(secret, "data.token") !== Buffer.from(token).toString("base64") || account?.metadata.uid !== uid)
+      return { failure: "Token has been invalidated" };
+    return { user: serviceAccountUser(namespace, name, uid), audiences: this.keys.audiences };
+  }
+
   /** /.well-known/openid-configuration. @param address host and port of this server */
   configuration(address: string): JsonMap {
     const algorithms = [...new Set(this.known.map(({ algorithm }) => algorithm.name))];
@@ -173,7 +190,7 @@ export class ServiceAccountTokens {
     if (signature === undefined || more !== undefined) return undefined;
     const header = parsed(head);
     const claims = parsed(body);
-    if (header === undefined || claims === undefined || !this.keys.issuers.includes(textAt(claims, "iss"))) return undefined;
+    if (header === undefined || claims === undefined || ![LEGACY_ISSUER, ...this.keys.issuers].includes(textAt(claims, "iss"))) return undefined;
     const bytes = Buffer.from(`${head}.${body}`);
     const kid = textAt(header, "kid");
     for (const { key, id, algorithm } of this.known) {

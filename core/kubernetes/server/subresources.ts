@@ -107,6 +107,12 @@ export class Subresources {
       throw badRequest(
         `pod ${pod.metadata.name ?? ""} is pretended on node ${name}: no container of it runs, so there is nothing for ${info.subresource} to reach`,
       );
+    if (info.subresource === "attach" || info.subresource === "portforward")
+      throw badRequest(
+        info.subresource === "attach"
+          ? `the lab's kubelets do not attach: kubectl logs -f shows what ${pod.metadata.name ?? ""} writes`
+          : `the lab's kubelets forward no ports: ${pod.metadata.name ?? ""} has the network of its host, and is reached at ${textAt(pod, "status.hostIP")}`,
+      );
     const nodes = this.options.api.named("", "nodes")!;
     const node = name === "" ? undefined : await nodes.reads.get("", name).catch(orUndefined);
     return this.options.kubelets.place(pod, node, info.subresource, query);

@@ -146,7 +146,8 @@ export class Writes {
       await this.around.admission.mutate(write);
       this.judge(next, [
         ...this.around.kinds.validate(next, this.type.schema),
-        ...(subresource === "binding" ? [] : this.around.kinds.validateUpdate(next, current)),
+        // these change a pod as nobody else may, and nothing else of it
+        ...(subresource === "binding" || subresource === "ephemeralcontainers" ? [] : this.around.kinds.validateUpdate(next, current)),
       ]);
       await this.around.admission.validate(write);
       if (this.isGone(next) && !context.dryRun) {

@@ -187,6 +187,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     serviceAddress: settings.ips.first,
     authentication: settings.authentication,
     rootCa: settings.rootCa,
+    accountKey: settings.accounts?.signing,
     work: settings.controllers,
     onBootstrapped,
     log,

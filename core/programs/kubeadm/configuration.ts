@@ -72,6 +72,8 @@ export interface NodeConfiguration {
   readonly kubeletArgs: readonly Argument[];
   readonly ignoredChecks: readonly string[];
   readonly certificateKey: string;
+  /** their folder; "": none */
+  readonly patches: string;
   readonly timeouts: Readonly<Record<keyof typeof TIMEOUTS, string>>;
 }
 
@@ -111,7 +113,18 @@ export const DEFAULT_CLUSTER: ClusterConfiguration = {
 };
 
 export function defaultNode(name: string, address: string): NodeConfiguration {
-  return { name, address, port: 6443, criSocket: CRI_SOCKET, taints: undefined, kubeletArgs: [], ignoredChecks: [], certificateKey: "", timeouts: TIMEOUTS };
+  return {
+    name,
+    address,
+    port: 6443,
+    criSocket: CRI_SOCKET,
+    taints: undefined,
+    kubeletArgs: [],
+    ignoredChecks: [],
+    certificateKey: "",
+    patches: "",
+    timeouts: TIMEOUTS,
+  };
 }
 
 export const durationMs = (text: string): number => parseDuration(text) / 1e6;

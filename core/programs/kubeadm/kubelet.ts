@@ -7,6 +7,7 @@ import { durationMs, type NodeConfiguration, type Plan } from "./configuration.t
 import { KUBELET_CONFIG, KUBELET_FLAGS, kubeletFlags } from "./files/kubelet.ts";
 import { manifestOf, manifestPath, type StaticPodName } from "./files/manifests.ts";
 import { isFailure, KubeadmError, type Machine } from "./machine.ts";
+import { patched } from "./files/patches.ts";
 
 const HEALTH = "http://127.0.0.1:10248/healthz";
 
@@ -17,12 +18,13 @@ function writeShown(machine: Machine, path: string, text: string, mode?: number)
 }
 
 export function writeManifest(machine: Machine, plan: Plan, name: StaticPodName): void {
-  writeShown(machine, manifestPath(name), manifestOf(name, plan), 0o600);
+  writeShown(machine, manifestPath(name), patched(machine, plan.node.patches, name, manifestOf(name, plan)), 0o600);
 }
 
-export function writeKubeletConfig(machine: Machine, config: string): void {
+export function writeKubeletConfig(machine: Machine, { patches }: NodeConfiguration, config: string): void {
+  const text = patched(machine, patches, "kubeletconfiguration", config);
   machine.say(`[kubelet-start] Writing kubelet configuration to file "${machine.placed(KUBELET_CONFIG)}"`);
-  writeShown(machine, KUBELET_CONFIG, config);
+  writeShown(machine, KUBELET_CONFIG, text);
 }
 
 export function writeKubeletFlags(machine: Machine, plan: Plan): void {

@@ -39,7 +39,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 };
 /** Flags that say nothing of the configuration, and so may stand beside --config. */
 const BESIDE_CONFIG =
-  /^(config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|output|patches|print-join-command|rootfs|skip-.*|upload-certs|v|yes)$/;
+  /^(config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|output|print-join-command|rootfs|skip-.*|upload-certs|v|yes)$/;
 
 function unknownFields(value: unknown, part: string, path: string): string[] {
   const known = FIELDS[part]?.split(" ");
@@ -140,6 +140,7 @@ export function nodeOf(machine: Machine, flags: FlagSet, document: JsonMap | und
       ...(flags.has("ignore-preflight-errors") ? flags.strings("ignore-preflight-errors") : []),
     ],
     certificateKey: given(flags, "certificate-key") ?? textAt(own, "certificateKey"),
+    patches: given(flags, "patches") ?? textAt(document, "patches.directory"),
     timeouts: { ...usual.timeouts, ...(at(document, "timeouts") as JsonMap | undefined) },
   };
   if (node.certificateKey !== "" && !/^[0-9a-f]{64}$/i.test(node.certificateKey))

@@ -13,6 +13,8 @@ import { podCommands } from "./verbs/pods.ts";
 import { rollout, wait } from "./verbs/rollout.ts";
 import { containerCommands } from "./verbs/containers.ts";
 import { certificate } from "./verbs/certificate.ts";
+import { diff } from "./verbs/diff.ts";
+import { events } from "./verbs/events.ts";
 
 export const root: KubectlCommand = {
   name: "kubectl",
@@ -27,6 +29,8 @@ export const root: KubectlCommand = {
     remove,
     rollout,
     apply,
+    diff,
+    events,
     wait,
     certificate,
     ...metadataCommands,

@@ -76,6 +76,10 @@ class Stepper {
       return status;
     });
     const statuses = main.map((spec) => (free ? this.next(spec, known("containerStatuses", spec), false) : known("containerStatuses", spec)));
+    // one that was added to look around is started once
+    const guests = listAt(pod, "spec.ephemeralContainers")
+      .filter(isMap)
+      .map((spec) => this.next({ ...spec, restartPolicy: "Never" }, known("ephemeralContainerStatuses", spec), false));
     const failed = inits.some((one) => exitOf(one) !== undefined && exitOf(one) !== 0);
     const ended = statuses.every((one) => exitOf(one) !== undefined);
     const begun = statuses.every((one) => one["containerID"] !== undefined);
@@ -89,6 +93,7 @@ class Stepper {
       conditions: this.conditions(phase, inits, statuses),
       ...(inits.length > 0 && { initContainerStatuses: inits }),
       containerStatuses: statuses,
+      ...(guests.length > 0 && { ephemeralContainerStatuses: guests }),
     };
     return { status, events: this.events, inMs: this.inMs };
   }

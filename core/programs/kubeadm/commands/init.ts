@@ -170,7 +170,7 @@ const PHASES: readonly Phase<Run>[] = [
     short: "Configure the kubelet and start it",
     async run({ machine, plan, kubelet }) {
       writeKubeletFlags(machine, plan);
-      writeKubeletConfig(machine, kubelet);
+      writeKubeletConfig(machine, plan.node, kubelet);
       if (!machine.isDry) machine.say("[kubelet-start] Starting the kubelet");
       await restartKubelet(machine);
     },

@@ -129,7 +129,7 @@ async function startKubelet(run: Joining): Promise<void> {
   machine.write(BOOTSTRAP_KUBECONFIG, kubeconfigText(plan.cluster.clusterName, "tls-bootstrap-token-user", access), 0o600);
   try {
     if (!machine.has(CA)) machine.write(CA, access.ca!);
-    writeKubeletConfig(machine, config);
+    writeKubeletConfig(machine, node, config);
     const taints = run.isControlPlane ? [] : (node.taints ?? []).map((one) => `${textAt(one, "key")}=${textAt(one, "value")}:${textAt(one, "effect")}`);
     writeKubeletFlags(machine, {
       ...plan,

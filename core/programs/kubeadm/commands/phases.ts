@@ -33,10 +33,12 @@ export const CONFIG = flag.string("config", "a file with kubeadm's configuration
 export const KUBECONFIG = flag.string("kubeconfig", "the kubeconfig by which the cluster is reached", { default: "/etc/kubernetes/admin.conf" });
 export const DRY_RUN = flag.bool("dry-run", "change nothing, and say what would be done");
 export const IGNORE = flag.strings("ignore-preflight-errors", "checks whose errors are shown as warnings, or all");
+export const PATCHES = flag.string("patches", "a folder of patches, named as kube-apiserver0+merge.yaml or kubeletconfiguration.json");
 export const NODE_FLAGS: readonly FlagDefinition[] = [
   CONFIG,
   DRY_RUN,
   IGNORE,
+  PATCHES,
   flag.string("apiserver-advertise-address", "the address at which this node's API server is reached"),
   { name: "apiserver-bind-port", kind: "int", default: "6443", usage: "the port of this node's API server" },
   flag.string("certificate-key", "the key with which the shared certificates are encrypted in the secret kubeadm-certs"),

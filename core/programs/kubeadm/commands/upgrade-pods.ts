@@ -6,6 +6,7 @@ import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../fil
 import { certificateOf, heldBy, renew } from "../files/renewal.ts";
 import { writeManifest } from "../kubelet.ts";
 import { isFailure, KubeadmError, type Machine } from "../machine.ts";
+import { patched } from "../files/patches.ts";
 
 const CERTIFICATES: Readonly<Record<StaticPodName, readonly string[]>> = {
   etcd: ["etcd-server", "etcd-peer", "etcd-healthcheck-client"],
@@ -34,7 +35,7 @@ export async function upgradePods(machine: Machine, api: Api, plan: Plan, wishes
   try {
     for (const name of names) {
       const path = manifestPath(name);
-      const [old, next] = [machine.read(path), manifestOf(name, plan)];
+      const [old, next] = [machine.read(path), patched(machine, node.patches, name, manifestOf(name, plan))];
       say(`Preparing for "${name}" upgrade`);
       await renewAll(CERTIFICATES[name]);
       if (old === next) {

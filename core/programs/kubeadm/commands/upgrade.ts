@@ -16,7 +16,7 @@ import { KubeadmError, type Machine, wrapped } from "../machine.ts";
 import { ROOT, runChecks, sayPulling } from "../preflight.ts";
 import { columns } from "./columns.ts";
 import { imageIn, knownPlan } from "./known-cluster.ts";
-import { commandOf, DRY_RUN, flag, IGNORE, KUBECONFIG, type Phase, plain } from "./phases.ts";
+import { commandOf, DRY_RUN, flag, IGNORE, KUBECONFIG, PATCHES, type Phase, plain } from "./phases.ts";
 import { upgradePods } from "./upgrade-pods.ts";
 
 interface Run {
@@ -118,8 +118,8 @@ const CONTROL_PLANE_PHASE: Phase<Run> = {
 const KUBELET_PHASE: Phase<Run> = {
   name: "kubelet-config",
   short: "Write the cluster's configuration for this host's kubelet",
-  async run({ machine, ask }) {
-    writeKubeletConfig(machine, await ask(downloadKubelet));
+  async run({ machine, plan, ask }) {
+    writeKubeletConfig(machine, plan.node, await ask(downloadKubelet));
     machine.say("[upgrade/kubelet-config] The kubelet configuration for this node was successfully upgraded!");
   },
 };
@@ -148,6 +148,7 @@ const FLAGS = [
   DRY_RUN,
   IGNORE,
   KUBECONFIG,
+  PATCHES,
   flag.bool("certificate-renewal", "renew the certificates of what is upgraded", { default: "true" }),
   flag.bool("etcd-upgrade", "upgrade etcd too", { default: "true" }),
 ];

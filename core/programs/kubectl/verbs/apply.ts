@@ -11,7 +11,7 @@ import { FILE_FLAGS, manager } from "./flags.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
 import { create, patch } from "./write.ts";
 
-const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+export const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
 /** The object with itself, as it is written, in its annotation. */
 function annotated(object: KubeObject): KubeObject {

@@ -35,6 +35,7 @@ const run: KubectlCommand = {
     flag.string("labels", "labels, instead of run=NAME", { shorthand: "l" }),
     flag.string("restart", "Always, OnFailure or Never", { default: "Always" }),
     flag.bool("command", "what follows is the command, not its arguments"),
+    flag.bool("expose", "with a service for its port"),
     flag.bool("rm", "delete it when it ended"),
     flag.bool("stdin", "with stdin", { shorthand: "i" }),
     flag.bool("tty", "with a terminal", { shorthand: "t" }),
@@ -64,8 +65,24 @@ const run: KubectlCommand = {
       status: {},
     };
     const print = resultPrinter(session);
-    const mapping = await session.discovery.resolve("pods");
-    print(mapping, dryRunOf(session) === "client" ? pod : await create(session, mapping, session.namespace, pod), "created");
+    const make = async (plural: string, object: Json): Promise<void> => {
+      const mapping = await session.discovery.resolve(plural);
+      print(mapping, dryRunOf(session) === "client" ? object : await create(session, mapping, session.namespace, object), "created");
+    };
+    if (flags.bool("expose")) {
+      if (flags.string("port") === "") throw session.usage("--port must be set when exposing a service");
+      const port = Number(flags.string("port"));
+      const spec = { ports: [{ port, protocol: "TCP", targetPort: port }], selector: labels };
+      const { labels: _, ...named } = metadata;
+      await make("services", {
+        apiVersion: "v1",
+        kind: "Service",
+        metadata: flags.string("labels") === "" ? named : metadata,
+        spec,
+        status: { loadBalancer: {} },
+      });
+    }
+    await make("pods", pod);
     return undefined;
   },
 };

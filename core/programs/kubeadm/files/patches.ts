@@ -1,0 +1,44 @@
+/** `--patches`: files named `target[suffix][+type].yaml`, applied in the order of their names to what kubeadm writes. */
+import { parse, parseAllDocuments } from "yaml";
+import { jsonMerge, jsonPatch, strategicMerge } from "../../../kubernetes/schema/index.ts";
+import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
+import { yamlText } from "../../kubectl/output/yaml.ts";
+import { KubeadmError, type Machine } from "../machine.ts";
+
+const TYPES = { strategic: "strategic-merge-patch", merge: "merge-patch", json: "json-patch" } as const;
+
+/** Runs that have said what there is. */
+const told = new WeakSet<Machine>();
+
+/** @param folder "": there are no patches @throws KubeadmError */
+export function patched(machine: Machine, folder: string, target: string, text: string): string {
+  if (folder === "") return text;
+  if (!machine.has(folder)) throw new KubeadmError(`could not list patch files for path "${folder}": lstat ${folder}: no such file or directory`);
+  const all = machine.entries(folder).filter((name) => /\.(yaml|json)$/.test(name)).sort();
+  if (!told.has(machine)) machine.say(`[patches] Reading patches from path "${folder}"\n[patches] Found the following patch files: [${all.join(" ")}]`);
+  told.add(machine);
+  const names = all.filter((name) => name.startsWith(target));
+  let object = parse(text) as JsonMap;
+  for (const name of names) {
+    const kind = /\+(.*)\.\w+$/.exec(name)?.[1] ?? "strategic";
+    if (!Object.hasOwn(TYPES, kind)) throw new KubeadmError(`file "${name}" has an unknown patch type "${kind}", must be one of [json merge strategic]`);
+    const type = `application/${TYPES[kind as keyof typeof TYPES]}+json`;
+    try {
+      for (const document of parseAllDocuments(machine.read(`${folder}/${name}`))) {
+        if (document.errors[0] !== undefined) throw document.errors[0];
+        object = applied(object, kind, document.toJS() ?? {});
+        machine.say(`[patches] Applied patch of type "${type}" to target "${target}"`);
+      }
+    } catch (error) {
+      throw new KubeadmError(`could not apply the patch ${name} of type "${type}" to target "${target}": ${(error as Error).message}`, { cause: error });
+    }
+  }
+  return names.length === 0 ? text : yamlText(object);
+}
+
+function applied(object: JsonMap, kind: string, patch: unknown): JsonMap {
+  if (kind === "json") return jsonPatch(object, patch as unknown[]) as JsonMap;
+  // a kubelet's configuration has no lists that are merged by a key
+  if (kind === "merge" || object["kind"] !== "Pod") return jsonMerge(object, patch) as JsonMap;
+  return strategicMerge({ apiVersion: "v1", kind: "Pod" }, object, patch as JsonMap);
+}

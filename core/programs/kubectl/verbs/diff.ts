@@ -1,0 +1,63 @@
+/** `kubectl diff`: what `apply` would change, by the server's dry run and the host's `diff`. */
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import type { KubectlCommand } from "../command.ts";
+import { pathOf } from "../connection/discovery.ts";
+import { isReason, KubectlError } from "../failures.ts";
+import { ensureNamespace, type Info } from "../objects/infos.ts";
+import type { Json, KubeObject } from "../objects/json.ts";
+import { readManifests } from "../objects/manifests.ts";
+import { yamlText } from "../output/yaml.ts";
+import type { Session } from "../session.ts";
+import { LAST_APPLIED } from "./apply.ts";
+import { FILE_FLAGS } from "./flags.ts";
+import { threeWayPatch } from "./three-way-patch.ts";
+import { create, patch } from "./write.ts";
+
+const DRY = { dryRun: "All" };
+
+async function liveAndMerged(session: Session, info: Info): Promise<[KubeObject | undefined, KubeObject]> {
+  try {
+    const live = await session.client.get<KubeObject>(pathOf(info.mapping, info.namespace, info.name));
+    const last = JSON.parse(live.metadata.annotations?.[LAST_APPLIED] ?? "{}") as Json;
+    // what was applied last has annotations, if only empty ones, which must not be taken for dropped
+    const made = threeWayPatch(last, { ...info.object, metadata: { annotations: {}, ...info.object.metadata } }, live);
+    return [live, await patch(session, info, made.kind, made.patch, DRY)];
+  } catch (error) {
+    if (!isReason(error, "NotFound")) throw error;
+    return [undefined, await create(session, info.mapping, info.namespace, info.object, DRY)];
+  }
+}
+
+/** The values of a Secret are not shown, only whether they differ. */
+function shown(object: KubeObject, other: KubeObject | undefined, when: string): string {
+  const { managedFields: _, ...metadata } = object.metadata as Json;
+  if (object.kind !== "Secret" || object["data"] === undefined) return yamlText({ ...object, metadata });
+  const others = (other?.["data"] ?? {}) as Json;
+  const data = Object.entries(object["data"] as Json).map(([key, value]) => [key, key in others && others[key] !== value ? `*** (${when})` : "***"]);
+  return yamlText({ ...object, metadata, data: Object.fromEntries(data) as Json });
+}
+
+export const diff: KubectlCommand = {
+  name: "diff",
+  use: "-f FILENAME",
+  short: "Show what apply would change; exits with 1 where that is something",
+  flags: FILE_FLAGS,
+  run: async (session) => {
+    const { flags, io } = session;
+    if (flags.strings("filename").length === 0) throw new KubectlError("must specify one of -f and -k");
+    const folders = ["LIVE", "MERGED"].map((name) => `/tmp/${name}-${String(Math.random()).slice(2, 12)}`);
+    try {
+      for (const folder of folders) mkdirSync(io.path(folder), { recursive: true, mode: 0o700 });
+      for (const manifest of await readManifests(session, flags.strings("filename"), flags.bool("recursive"), true)) {
+        const info = await ensureNamespace(session, manifest);
+        const [live, merged] = await liveAndMerged(session, info);
+        const name = `${merged.apiVersion!.replace("/", ".")}.${merged.kind}.${info.namespace}.${info.name}`;
+        writeFileSync(io.path(`${folders[0]!}/${name}`), live === undefined ? "" : shown(live, merged, "before"));
+        writeFileSync(io.path(`${folders[1]!}/${name}`), shown(merged, live, "after"));
+      }
+      return (await io.spawn?.(["diff", "-u", "-N", ...folders], {})) ?? 2;
+    } finally {
+      for (const folder of folders) rmSync(io.path(folder), { recursive: true, force: true });
+    }
+  },
+};
