@@ -15,6 +15,7 @@ import type { MemberLogs } from "./member-page/member-logs.ts";
 import type { Lookouts } from "./observed/lookouts.ts";
 import type { Observation } from "./observed/observation.ts";
 import type { PastKeys } from "./recording/past-keys.ts";
+import { certificateMap } from "./registry/certificate-map.ts";
 import type { Registry } from "./registry/registry.ts";
 import { receivePart } from "./snapshots/receive-file.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
@@ -94,6 +95,7 @@ const handlers: Handlers = {
   "kubernetes.resources": (lab, args) => lab.registry.objects.resources(args),
   "kubernetes.objects": (lab, args) => lab.registry.objects.objects(args),
   "kubernetes.object": (lab, args) => lab.registry.objects.object(args),
+  "kubernetes.certificates": (lab, { host }) => ({ certificates: certificateMap(lab.machine(host).files) }),
   "kubernetes.trace": (lab) => lab.registry.trace(),
   "kubernetes.follow": (lab, args) => lab.registry.follow(args),
   "lease.revoke": async (lab, { lease }) => done(await lab.keys.revokeLease(lease)),

@@ -6,6 +6,7 @@ import { causesOf } from "../../core/lab/contract/causes.ts";
 import { LEADS } from "../../core/lab/contract/parts.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 import { isLoopback, listening } from "../member/harness/listeners.ts";
+import type { Commands } from "../../core/lab/contract/protocol.ts";
 
 const WAIT = { timeout: 120_000, interval: 300 };
 
@@ -82,6 +83,23 @@ END
     const map = (value: string): string => `kubectl create configmap c --from-literal a=${value} --dry-run=client -o yaml`;
     expect(await typed(`${map("1")} | kubectl apply -f -; ${map("1")} | kubectl diff -f -`)).toBe("configmap/c created\n");
     expect((await typed(`${map("2")} | kubectl diff -f -`)).match(/^[-+] .*|\(status.*/gm)).toEqual(['-  a: "1"', '+  a: "2"', "(status 1)"]);
+  });
+
+  it("has a map of its certificates, which goes by their signatures", async () => {
+    const map = async (): Promise<string[]> =>
+      ((await hosts.lab.execute("kubernetes.certificates", { host: "m2" })) as Commands["kubernetes.certificates"]["reply"]).certificates
+        .filter(({ use }) => use.startsWith("to-") || use === "kubelet" || use === "front-proxy")
+        .map(
+          ({ use, subject, authority, endsAt }) =>
+            `${use}: ${subject} by ${authority} for ${endsAt === null ? "no" : Math.round((endsAt - Date.now()) / 86_400_000)} days`,
+        );
+    await typed("echo damaged > /etc/kubernetes/pki/front-proxy-client.crt", "m2");
+    expect(await map()).toEqual([
+      "kubelet: O=system:nodes, CN=system:node:m2 by /etc/kubernetes/pki/ca.crt for 365 days",
+      "to-kubelet: O=kubeadm:cluster-admins, CN=kube-apiserver-kubelet-client by /etc/kubernetes/pki/ca.crt for 365 days",
+      "to-etcd: CN=kube-apiserver-etcd-client by /etc/kubernetes/pki/etcd/ca.crt for 365 days",
+      "front-proxy:  by  for no days",
+    ]);
   });
 
   it("has kubelets that fail for what is wrong with them", async () => {

@@ -1,6 +1,6 @@
 /** Checks of what the Kubernetes view asks for. */
 import type { KubernetesCommands } from "./kubernetes.ts";
-import { anyText, bad, base64, type Check, integer, key, KEY_CHARS_MAX, list, record, revision, text } from "./shapes.ts";
+import { anyText, bad, base64, type Check, integer, key, KEY_CHARS_MAX, list, onHost, record, revision, text } from "./shapes.ts";
 
 type Args<K extends keyof KubernetesCommands> = KubernetesCommands[K]["args"];
 
@@ -22,6 +22,7 @@ export const kubernetesChecks: { readonly [K in keyof KubernetesCommands]: (args
     revision,
   }),
   "kubernetes.object": record<Args<"kubernetes.object">>({ key, revision }),
+  "kubernetes.certificates": onHost,
   "kubernetes.trace": record<Record<string, never>>({}),
   "kubernetes.follow": record<Args<"kubernetes.follow">>({ requests: list(requestId, 200) }),
 };

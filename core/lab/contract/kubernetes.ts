@@ -129,7 +129,36 @@ export interface FollowedRequest {
   readonly written: readonly WrittenRevision[];
 }
 
+export type CertificateUse =
+  | "authority"
+  | "apiserver"
+  | "admin"
+  | "controller-manager"
+  | "scheduler"
+  | "kubelet"
+  | "kubelet-server"
+  | "to-kubelet"
+  | "to-etcd"
+  | "etcd-server"
+  | "etcd-peer"
+  | "etcd-client"
+  | "front-proxy";
+
+export interface HeldCertificate {
+  readonly use: CertificateUse;
+  /** of the certificate, or of the kubeconfig that has it */
+  readonly path: string;
+  readonly subject: string;
+  /** hosts and addresses that it is valid for */
+  readonly names: string;
+  /** wall ms; null: the file holds no certificate */
+  readonly endsAt: number | null;
+  /** path of the one that has signed it; "": none of this host's */
+  readonly authority: string;
+}
+
 export interface KubernetesCommands {
+  "kubernetes.certificates": { args: { host: string }; reply: { certificates: readonly HeldCertificate[] } };
   /** Objects by resource and namespace, as of a revision (0: now). */
   "kubernetes.resources": { args: { revision: number }; reply: { resources: readonly ResourceCount[]; others: number; whole: boolean; revision: number } };
   /** Objects of one resource, one namespace of it ("": all), after a key (base64, exclusive). */

@@ -6,13 +6,14 @@
   import { text } from "../../text/index.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { untrack } from "svelte";
+  import Certificates from "./Certificates.svelte";
   import Commands from "./Commands.svelte";
   import Objects from "./Objects.svelte";
   import ServerStrip from "./ServerStrip.svelte";
   import Servers from "./Servers.svelte";
   import { kubernetes, type KubernetesTab } from "./store.svelte.ts";
 
-  const tabs: readonly (readonly [KubernetesTab, string])[] = [["objects", t.tabs.objects], ["commands", t.tabs.commands], ["servers", t.tabs.servers]];
+  const tabs: readonly (readonly [KubernetesTab, string])[] = [["objects", t.tabs.objects], ["commands", t.tabs.commands], ["servers", t.tabs.servers], ["certificates", t.tabs.certificates]];
   const host = $derived(lab.members[0]?.host ?? "");
   /** neither an API server nor anything that one has left */
   const nothing = $derived(kubernetes.traced && kubernetes.servers.length === 0 && kubernetes.total === 0 && kubernetes.status !== "loading");
@@ -44,7 +45,7 @@
     </Empty>
   {:else}
     <ServerStrip />
-    {#if kubernetes.tab === "objects"}<Objects />{:else if kubernetes.tab === "commands"}<Commands />{:else}<Servers />{/if}
+    {#if kubernetes.tab === "objects"}<Objects />{:else if kubernetes.tab === "commands"}<Commands />{:else if kubernetes.tab === "servers"}<Servers />{:else}<Certificates />{/if}
   {/if}
 </section>
 

@@ -13,7 +13,7 @@ const GROWS_MS = 60_000;
 /** requests of one command that are followed: those that came last */
 const FOLLOWED_MAX = 200;
 
-export type KubernetesTab = "objects" | "commands" | "servers";
+export type KubernetesTab = "objects" | "commands" | "servers" | "certificates";
 type Status = "idle" | "loading" | "ready" | "failed";
 
 const words = (error: unknown): string => (error instanceof Error ? error.message : String(error));

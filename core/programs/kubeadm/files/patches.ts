@@ -14,7 +14,10 @@ const told = new WeakSet<Machine>();
 export function patched(machine: Machine, folder: string, target: string, text: string): string {
   if (folder === "") return text;
   if (!machine.has(folder)) throw new KubeadmError(`could not list patch files for path "${folder}": lstat ${folder}: no such file or directory`);
-  const all = machine.entries(folder).filter((name) => /\.(yaml|json)$/.test(name)).sort();
+  const all = machine
+    .entries(folder)
+    .filter((name) => /\.(yaml|json)$/.test(name))
+    .sort();
   if (!told.has(machine)) machine.say(`[patches] Reading patches from path "${folder}"\n[patches] Found the following patch files: [${all.join(" ")}]`);
   told.add(machine);
   const names = all.filter((name) => name.startsWith(target));

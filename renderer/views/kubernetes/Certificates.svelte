@@ -1,0 +1,67 @@
+<!-- The certificates of one host, under the authority that has signed each: who shows it to whom, and when it ends. -->
+<script lang="ts">
+  import type { HeldCertificate } from "../../../core/lab/contract/kubernetes.ts";
+  import Empty from "../../parts/Empty.svelte";
+  import Segments from "../../parts/Segments.svelte";
+  import { lab, screen } from "../../state/app.ts";
+  import { kubernetesText } from "../../text/kubernetes.ts";
+
+  const t = kubernetesText.certificates;
+  const LOOK_MS = 2000;
+  const DAY_MS = 86_400_000;
+  const SOON_DAYS = 30;
+  let chosen = $state("");
+  let held = $state.raw<readonly HeldCertificate[]>();
+  let failure = $state("");
+  const host = $derived(chosen || (lab.members[0]?.host ?? ""));
+  const groups = $derived([...new Set(held?.map(({ authority }) => authority))].map((authority) => ({ authority, all: held!.filter((one) => one.authority === authority) })));
+
+  // files change by what is typed, which nobody tells of
+  $effect(() => {
+    const asked = host;
+    const look = (): void =>
+      void lab.call("kubernetes.certificates", { host: asked }).then(
+        (reply) => asked === host && ((held = reply.certificates), (failure = "")),
+        (error: unknown) => (failure = error instanceof Error ? error.message : String(error)),
+      );
+    const timers = [setTimeout(look), setInterval(look, LOOK_MS)];
+    return () => timers.forEach(clearTimeout);
+  });
+</script>
+
+{#snippet end({ endsAt }: HeldCertificate)}
+  {@const days = endsAt === null ? -1 : (endsAt - screen.now) / DAY_MS}
+  <span class="nowrap" class:bad={days < 0} class:warn={days >= 0 && days < SOON_DAYS}>{endsAt === null ? t.unreadable : t.ends(new Date(endsAt).toISOString().slice(0, 10), days)}</span>
+{/snippet}
+
+<div class="bar"><Segments label={t.host} choices={lab.members.map((one) => [one.host, one.host] as const)} value={host} onchange={(one) => (chosen = one)} /></div>
+{#if failure !== ""}<Empty title={t.failed} hint={failure} />
+{:else if held?.length === 0}<Empty title={t.none(host)} />
+{:else}
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="scroll all" role="region" tabindex="0" aria-label={t.title} data-testid="certificates">
+    {#each groups as { authority, all } (authority)}
+      {@const head = all.find(({ use }) => use === "authority")}
+      <h3>{#if head === undefined}{t.others}{:else}{t.signedBy(head.subject)} <span class="mono small muted">{head.path}</span> <span class="small muted">{@render end(head)}</span>{/if}</h3>
+      <ul>
+        {#each all.filter((one) => one !== head) as one (one.path)}
+          <li class="small">
+            <span>{t.uses[one.use]}</span>
+            <span class="mono cut" title={one.path}>{one.path}</span>
+            <span class="muted cut" title={one.names || one.subject}>{one.names === "" ? one.subject : t.validFor(one.names)}</span>
+            {@render end(one)}
+          </li>
+        {/each}
+      </ul>
+    {/each}
+  </div>
+{/if}
+
+<style>
+  .bar { display: flex; padding: var(--s2) var(--s4) 0; flex: none; }
+  .all { flex: 1; padding: 0 var(--s4) var(--s4); }
+  .all:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
+  h3 { padding: var(--s3) 0 var(--s1); } h3 span { font-weight: 400; margin-left: var(--s1); }
+  li { display: grid; grid-template-columns: 230px minmax(0, 360px) minmax(0, 1fr) max-content; align-items: center; gap: 0 var(--s3); min-height: 26px; padding-left: var(--s3); border-left: 1.5px solid var(--line-strong); }
+  @container (max-width: 900px) { li { grid-template-columns: 210px minmax(0, 1fr) max-content; } li > .muted { display: none; } }
+</style>
