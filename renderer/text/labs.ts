@@ -74,7 +74,7 @@ export const labsText = {
     "from-nothing": ["Three empty hosts", "No etcd set up: make HA from nothing"],
     "empty-hosts": ["Five hosts for kubeadm", "Packages only: kubeadm init and join are yours"],
     kubernetes: ["Kubernetes control plane", "An API server on each host, as units of systemd"],
-    kubeadm: ["kubeadm control plane", "etcd and API server as static pods of a kubelet"],
+    kubeadm: ["kubeadm control plane", "All its parts as static pods of a kubelet"],
   } satisfies Record<LabTemplate["id"], readonly [string, string]>,
   members: "Members",
   learners: "Learners",

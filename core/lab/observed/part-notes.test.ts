@@ -16,6 +16,7 @@ it("a part is told of when it begins, leads and ends, and other units are not", 
   expect(told([unit("backup", "active")], pod("active", "running"), pod("active", "leads"), pod("active", "leads"), pod("failed", "exit code 1: why"))).toEqual(
     ["the scheduler runs", "the scheduler has taken the lease, and works", "the scheduler has failed with exit code 1: why"],
   );
+  expect(told(pod("active", "leads"), pod("active", "running")).at(-1)).toBe("the scheduler has lost the lease, and was started anew");
   expect(told(pod("active", "running"), [])).toEqual(["the scheduler runs", "the scheduler has ended"]);
 });
 

@@ -52,6 +52,8 @@ function turned(was: ServiceView | undefined, part: PartView): Note | undefined 
   });
   const [from, to] = [standing(was), standing(part)];
   if (to === "active" && part.detail === LEADS && was?.detail !== LEADS) return note("has taken the lease, and works", "good", "part-leads");
+  // a kubelet starts it anew at once, the first time
+  if (to === "active" && was?.detail === LEADS && part.detail !== LEADS) return note("has lost the lease, and was started anew", "bad", "part-down");
   if (from === to) return undefined;
   if (to === "active") return note("runs", "plain", "");
   if (to === "failed") return note(part.pod === true ? `has failed with ${part.detail}` : `has failed: see journalctl -u ${part.name}`, "bad", "part-down");

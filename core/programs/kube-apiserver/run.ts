@@ -7,7 +7,7 @@ import type { Program } from "../program.ts";
 import { FlagError, parseFlags, usage } from "./flags.ts";
 import { logTo } from "./log.ts";
 import { serve } from "./serve.ts";
-import { type Settings, settingsOf } from "./settings.ts";
+import { settingsOf } from "./settings.ts";
 import { PARTS_APART } from "../../ground/probe/apiserver-channel.ts";
 
 export const kubeApiserver: Program = async (io) => {
@@ -19,19 +19,19 @@ export const kubeApiserver: Program = async (io) => {
     io.stdout.write(`Kubernetes ${VERSION.gitVersion}\n`);
     return 0;
   }
-  let settings: Settings;
   try {
-    settings = await settingsOf(parseFlags(io.env[PARTS_APART] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv]), (name) =>
+    const settings = await settingsOf(parseFlags(io.env[PARTS_APART] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv]), (name) =>
       io.path(name),
+    );
+    // it reads files too, before it listens
+    return await serve(
+      settings,
+      io,
+      logTo((line) => io.stderr.write(line), nodeClock, process.pid),
     );
   } catch (error) {
     if (!(error instanceof FlagError || error instanceof TlsError || error instanceof EncryptionConfigError)) throw error;
     io.stderr.write(`Error: ${error.message}\n`);
     return 1;
   }
-  return serve(
-    settings,
-    io,
-    logTo((line) => io.stderr.write(line), nodeClock, process.pid),
-  );
 };

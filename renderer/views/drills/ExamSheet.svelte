@@ -32,7 +32,7 @@
       <li>
         <span class="mark" class:good={task.mark?.points === 100}><Icon name={(task.mark === null ? task.done : task.mark.points === 100) ? "check" : "circle"} /></span>
         <span class="grow">
-          {task.title} <span class="small muted nowrap">{t.weight(task.weight, task.minutes)}</span>
+          {task.title} <span class="weight small muted nowrap">{t.weight(task.weight, task.minutes)}</span>
           {#each task.mark?.missed ?? [] as line, at (at)}<span class="missed small muted">{line}</span>{/each}
         </span>
         {#if task.mark !== null}<b class="nowrap">{t.points(task.mark.points)}</b>
@@ -57,6 +57,7 @@
   h2 { font-size: var(--t-figure); line-height: 28px; }
   li { display: flex; align-items: start; gap: var(--s2); padding: var(--s2) 0; border-top: 1px solid var(--line); line-height: 26px; }
   .mark { color: var(--ink-3); padding-top: 5px; line-height: 0; } .mark.good { color: var(--good); }
+  .weight { margin-left: var(--s2); }
   .missed { display: block; line-height: 18px; overflow-wrap: anywhere; }
   .buttons { display: flex; align-items: center; gap: var(--s2); }
 </style>

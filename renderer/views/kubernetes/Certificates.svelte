@@ -63,5 +63,5 @@
   .all:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
   h3 { padding: var(--s3) 0 var(--s1); } h3 span { font-weight: 400; margin-left: var(--s1); }
   li { display: grid; grid-template-columns: 230px minmax(0, 360px) minmax(0, 1fr) max-content; align-items: center; gap: 0 var(--s3); min-height: 26px; padding-left: var(--s3); border-left: 1.5px solid var(--line-strong); }
-  @container (max-width: 900px) { li { grid-template-columns: 210px minmax(0, 1fr) max-content; } li > .muted { display: none; } }
+  @container (max-width: 1040px) { li { grid-template-columns: 210px minmax(0, 1fr) max-content; } li > .muted { display: none; } }
 </style>

@@ -6,7 +6,7 @@
   snapshot: {host: m2, file: "/var/backups/{{tag}}.db", revision-at-least: "@order"}
 - id: revision
   name: Its revision is in the file
-  command: {host: m1, run: 'test "$(cat /root/revision.txt)" = "$(etcdutl snapshot status /var/backups/{{tag}}.db -w json | jq .revision)"'}
+  command: {host: m1, run: 'test -s /root/revision.txt && test "$(cat /root/revision.txt)" = "$(etcdutl snapshot status /var/backups/{{tag}}.db -w json | jq .revision)"'}
 - id: service
   name: Nobody waited
   outage: {longest: 15s}
