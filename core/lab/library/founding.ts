@@ -113,7 +113,12 @@ export class Founding {
         "kind: InitConfiguration\nnodeRegistration:\n  taints: []",
         `kind: ClusterConfiguration\ncontrolPlaneEndpoint: ${hosts[0]!.address}:6443`,
       ].map((document) => `apiVersion: kubeadm.k8s.io/v1beta4\n${document}\n`);
-      const steps = phases.map((phase) => `kubeadm init phase ${phase} --config $C --kubeconfig /etc/kubernetes/admin.conf`);
+      const admin = "--kubeconfig /etc/kubernetes/admin.conf";
+      const steps = phases.map((phase) => {
+        const line = `kubeadm init phase ${phase} --config $C ${admin}`;
+        // as in a cluster that is older than a day: drills count Secrets
+        return phase === "bootstrap-token" ? `T=$(${line}) && kubeadm token delete ${admin} $(sed -n 's/.*Using token: //p' <<< "$T")` : line;
+      });
       const terminal = new CapturingTerminal();
       const script = `C=/etc/kubernetes/kubeadm-config.yaml; printf %s '${config.join("---\n")}' > $C && ${steps.join(" && ")}`;
       if (!this.over && (await runScript(script, { world: world(), host, terminal, inner: true }, this.abort.signal)) !== 0)

@@ -1,0 +1,27 @@
+/** `quorum-lab exam` with real members. How tasks are drawn and marked is held beside core/drills/exam. */
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { describe, expect, it } from "vitest";
+import { library, program } from "./judge.ts";
+
+const exam = (...args: string[]): string => {
+  const { stdout, stderr, status } = spawnSync(process.execPath, [program, "exam", "--drills", library.folder, ...args], {
+    encoding: "utf8",
+    timeout: 150_000,
+  });
+  return `${stdout}${stderr}(status ${status})`;
+};
+
+describe.skipIf(!existsSync(program))("an exam (npm run build)", { timeout: 180_000 }, () => {
+  it("is passed by the reference solutions", () => {
+    expect(exam("--level", "1", "--topic", "set-up", "--solution", "reference")).toMatch(
+      /Task 1 of 1, 100 %: The first key[^]*\n100 of 100, counts 100 % {2}The first key\n\nPassed: 100 %; 66 % pass.\n\(status 0\)$/,
+    );
+  });
+
+  it("says what is wrong with a wish", () => {
+    expect(exam("--level", "1", "--topic", "security", "--solution", "reference")).toBe("no drill on security has a level of 1 or below\n(status 1)");
+    expect(exam("--topic", "cooking")).toContain("--topic is one of set-up, backup");
+    expect(exam()).toMatch(/^an exam is written in a terminal/);
+  });
+});
