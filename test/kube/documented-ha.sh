@@ -16,6 +16,7 @@ defaults
     timeout connect         5s
     timeout client          35s
     timeout server          35s
+    timeout check           10s
 frontend apiserver
     bind *:6443
     mode tcp

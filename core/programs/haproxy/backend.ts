@@ -30,7 +30,7 @@ export class Backend {
     // at the start one failure is enough
     let streak = (check?.fall ?? 0) - 1;
     while (check !== undefined && !signal.aborted) {
-      const [passed, reason] = await this.examine(server, AbortSignal.any([signal, AbortSignal.timeout(check.everyMs)]));
+      const [passed, reason] = await this.examine(server, AbortSignal.any([signal, AbortSignal.timeout(this.proxy.checkMs || check.everyMs)]));
       const wasUp = !this.down.has(server);
       streak = passed === wasUp ? 0 : streak + 1;
       if (streak >= (wasUp ? check.fall : check.rise) && !signal.aborted) {

@@ -4,6 +4,7 @@ import { readConfiguration } from "./configuration.ts";
 const TEXT = `defaults
     mode http
     timeout server 35s # of every backend
+    timeout check 3s
 frontend api
     bind *:6443
     mode tcp
@@ -26,6 +27,7 @@ it("a backend has what defaults say, and a server what default-server says; also
         {
           path: "/healthz",
           idleMs: 35_000,
+          checkMs: 3000,
           servers: [{ check: { tls: true, port: 6443, everyMs: 500, rise: 2, fall: 2 } }, { backup: true, check: undefined }],
         },
       ],
@@ -33,8 +35,8 @@ it("a backend has what defaults say, and a server what default-server says; also
 });
 
 it("a slip is refused with its line", () => {
-  expect(alerts("bind *", "bnd *")).toEqual(["parsing [h.cfg:5] : unknown keyword 'bnd' in 'frontend' section"]);
-  expect(alerts("backup", "bakup")).toEqual(["parsing [h.cfg:13] : 'server planes/m2' : unknown keyword 'bakup'."]);
+  expect(alerts("bind *", "bnd *")).toEqual(["parsing [h.cfg:6] : unknown keyword 'bnd' in 'frontend' section"]);
+  expect(alerts("backup", "bakup")).toEqual(["parsing [h.cfg:14] : 'server planes/m2' : unknown keyword 'bakup'."]);
   expect(alerts("backend planes\nbackend", "backend plane\nbackend")).toEqual(["Proxy 'api': unable to find required default_backend: 'plane'."]);
   expect(alerts("    mode tcp\n", "")).toEqual([expect.stringContaining("http frontend 'api' tries to use incompatible tcp backend")]);
 });

@@ -24,6 +24,8 @@ export interface Proxy {
   stats: boolean;
   /** after so long without a byte a connection is closed; 0: never */
   idleMs: number;
+  /** how long a health check may take; 0: until the next one is due */
+  checkMs: number;
   /** words of default-server */
   usual: readonly string[];
   readonly binds: { readonly host: string; readonly port: number }[];
@@ -81,6 +83,7 @@ function take(proxy: Proxy, keyword: string, words: readonly string[]): void {
   else if (keyword === "default-server") proxy.usual = words;
   else if (keyword === "server") proxy.servers.push(serverOf(proxy, words));
   else if (keyword === "stats") proxy.stats = true;
+  else if (keyword === "timeout" && first === "check") proxy.checkMs = timeOf(second);
   else if (keyword === "timeout") proxy.idleMs = first === "client" || first === "server" ? timeOf(second) : proxy.idleMs;
   else if (keyword === "option") proxy.path = first === "httpchk" ? (path ?? "/") : proxy.path;
   else if (keyword === "http-check") {
@@ -101,6 +104,7 @@ export function readConfiguration(text: string, file: string): { readonly proxie
     checksByTls: false,
     stats: false,
     idleMs: 0,
+    checkMs: 0,
     usual: [],
   };
   let defaults: Omit<Proxy, "kind" | "name" | "binds" | "servers"> = plain;
