@@ -9,6 +9,7 @@ frontend kubernetes
 backend apiservers
     mode tcp
     option httpchk GET /readyz
+    timeout check 10s
     default-server check check-ssl verify none inter 1s
     server m1 {{m1.address}}:6443
     server m2 {{m2.address}}:6443
