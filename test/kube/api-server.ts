@@ -114,6 +114,7 @@ export class ApiServer {
     const ages = (text: string): string =>
       text
         .replace(/ +\d+(s|m\d*s?)( +|(?=\n))/g, " AGE ")
+        .replace(/^\d+(s|m\d*s?) /gm, "AGE ")
         .replace(/AGE +/g, "AGE ")
         .replace(/"?(renewTime|lastHeartbeatTime|resourceVersion|time|Renew ?Time|Resource Version)"?: .*/g, "$1");
     // some builds of kubectl come behind a dispatcher, which reads the line first and begins this one sentence with a capital

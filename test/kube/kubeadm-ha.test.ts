@@ -110,6 +110,7 @@ END
   });
 
   it("hands the scheduler's lease on when its holder has a wrong setting, and tells why", async () => {
+    await expect.poll(() => leaderOf("kube-scheduler"), WAIT).toBeDefined();
     const first = leaderOf("kube-scheduler")!;
     await hosts.lab.execute("fault.part", { host: first, part: "kube-scheduler" });
     await expect.poll(() => leaderOf("kube-scheduler") ?? first, WAIT).not.toBe(first);

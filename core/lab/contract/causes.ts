@@ -71,7 +71,8 @@ function explains(event: TimelineEvent, hostOf: (id: string) => string): Match |
     case "part-down":
       return (earlier) => earlier.host === event.host && brings(earlier, event);
     case "part-leads":
-      return (earlier) => earlier.what === "part-down" && earlier.peer === event.peer && earlier.host !== event.host;
+      // who is ended gives the lease back first, so another may have it before that end is seen
+      return (earlier) => (earlier.what === "part-down" || earlier.what === "part-fault") && earlier.peer === event.peer && earlier.host !== event.host;
     case "node-lost":
       return (earlier) => earlier.what === "part-down" && earlier.peer === "kubelet" && earlier.host === event.host;
     case "evicted":
