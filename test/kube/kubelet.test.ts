@@ -65,8 +65,8 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
     it("shows of a log what is asked for", async () => {
       await expect.poll(() => run("logs", "etcd-m1", "--tail=1").catch(String), WAIT).toMatch(/^\{"level"/);
       expect((await run("logs", "kube-apiserver-m1", "--tail=2", "--timestamps")).trim().split("\n")).toEqual([
-        expect.stringMatching(/^\d{4}-.*Z \w/),
-        expect.stringMatching(/^\d{4}-.*Z \w/),
+        expect.stringMatching(/^\d{4}-\S*Z \S/),
+        expect.stringMatching(/^\d{4}-\S*Z \S/),
       ]);
       await expect(run("logs", "etcd-m1", "--previous")).rejects.toThrow(
         'Error from server (BadRequest): previous terminated container "etcd" in pod "etcd-m1" not found',
