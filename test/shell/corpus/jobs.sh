@@ -61,7 +61,7 @@ for i in 1 2 3 4; do
   run "$i" &
   while [ "$(jobs -rp | wc -l)" -ge 2 ]; do sleep 0.02; done
 done
-wait; wc -l < log
+wait; sort -o log log; wc -l < log
 ### nohup
 nohup echo hi 2> /dev/null
 nohup sh -c 'exit 4' 2> /dev/null; echo "code $?"
