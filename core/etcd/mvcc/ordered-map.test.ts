@@ -41,6 +41,40 @@ describe("ordered map", () => {
     );
   });
 
+  it("finds keys with long beginnings in common, while leaves split and merge", () => {
+    const part = fc.constantFrom("/registry/pods/", "/registry/", "\u0000".repeat(7), "\u0000", "a", "b", "\u00ff");
+    const path = fc.array(part, { maxLength: 8 }).map((parts) => parts.join(""));
+    const check = (seed: number): void => {
+      const names = fc.sample(path, { seed, numRuns: 4000 });
+      const map = new OrderedMap<number>();
+      const model = new Set<string>();
+      const compare = (): void => {
+        const sorted = [...model].sort();
+        expect(scan(map, "", undefined).map(([name]) => name)).toEqual(sorted);
+        expect(names.filter((name) => (map.get(name) !== undefined) !== model.has(name))).toEqual([]);
+        for (const [at, low] of names.slice(0, 40).entries()) {
+          const high = names[at + 1]!;
+          const inRange = sorted.filter((name) => name >= low && name < high);
+          expect([map.countRange(low, high), scan(map, low, high).length, scan(map, low, high, 1)[0]?.[0]]).toEqual([
+            inRange.length,
+            inRange.length,
+            inRange[0],
+          ]);
+        }
+      };
+      for (const leaving of [(name: string) => name.startsWith("/"), (_: string, at: number) => at % 10 !== 0]) {
+        for (const name of names) {
+          model.add(name);
+          map.add(name, 1);
+        }
+        compare();
+        for (const name of names.filter(leaving)) if (map.delete(name) !== model.delete(name)) throw new Error(`deleting ${JSON.stringify(name)}`);
+        compare();
+      }
+    };
+    fc.assert(fc.property(fc.nat(), check), { numRuns: 3 });
+  });
+
   it.each(["ascending", "descending", "scattered"])("keeps thousands of keys, put in %s and taken out", (order) => {
     const names = Array.from({ length: 5000 }, (_, index) => String(order === "scattered" ? (index * 2003) % 5000 : index).padStart(5, "0"));
     if (order === "descending") names.reverse();
