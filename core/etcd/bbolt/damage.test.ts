@@ -216,3 +216,33 @@ describe("a damaged file", () => {
     }
   });
 });
+
+describe("pages of large values, of which opening reads the keys only", () => {
+  async function stored(): Promise<{ file: Buffer; whole: string; free: number }> {
+    disk.plant("/large", Buffer.alloc(0));
+    const database = await Database.open(disk, "/large");
+    const transaction = database.beginWrite();
+    const bucket = transaction.root.createBucketIfAbsent(Buffer.from("key"));
+    for (const name of ["key-a", "key-c"]) bucket.put(Buffer.from(name), Buffer.alloc(200_000, 1));
+    bucket.createBucket(Buffer.from("key-b")).put(Buffer.from("inner"), Buffer.alloc(5000, 2));
+    await transaction.commit();
+    const found = { whole: contentOf(database), free: database.freePages.free + database.freePages.pending };
+    await database.close();
+    return { ...found, file: disk.contentOf("/large").subarray(0, database.meta.hwm * 4096) };
+  }
+
+  it("a bucket between them keeps its pages", async () => {
+    const { file, whole, free } = await stored();
+    expect(await read(file)).toBe(whole);
+    const database = await Database.open(disk, "/damaged");
+    expect(database.freePages.free).toBe(free);
+    await database.close();
+  });
+
+  it("a key behind them that is out of order is refused when the file is opened", async () => {
+    const { file } = await stored();
+    file.write("key-0", file.indexOf("key-b"));
+    disk.plant("/damaged", file);
+    await expect(Database.open(disk, "/damaged")).rejects.toThrow(/out of order/);
+  });
+});

@@ -8,7 +8,7 @@ import { alignedBuffer } from "./bytes.ts";
 import { damaged } from "./errors.ts";
 import type { Span } from "./freelist.ts";
 import type { Meta } from "./meta.ts";
-import { BUCKET_FLAG, openPage, type Page, readPageHeader } from "./page.ts";
+import { BUCKET_FLAG, ELEMENT_BYTES, openPage, Page, PAGE_HEADER_BYTES, pageFlags, readPageHeader } from "./page.ts";
 import { PageSet } from "./page-set.ts";
 
 /** Most bytes in one read. */
@@ -105,9 +105,13 @@ async function visitRun(
     }
     let data = run.subarray(at, at + pageSize);
     if (overflow > 0) {
-      data = reading.wholeOf((overflow + 1) * pageSize);
-      const got = await reading.fill(data, id * pageSize);
-      if (got < data.length) throw damaged("bbolt.truncated", path, id * pageSize, `page ${id} is cut short`, `${data.length} bytes`, `${got} bytes`);
+      const whole = reading.wholeOf((overflow + 1) * pageSize);
+      data.copy(whole);
+      for (const [from, to] of partsToCheck(data, whole.length)) {
+        const got = from + (await reading.fill(whole.subarray(from, to), id * pageSize + from));
+        if (got < to) throw damaged("bbolt.truncated", path, id * pageSize, `page ${id} is cut short`, `${whole.length} bytes`, `${got} bytes`);
+      }
+      data = whole;
     }
     for (let part = id; part <= id + overflow; part++) {
       if (reached.has(part)) throw damaged("bbolt.tree_damaged", path, part * pageSize, `page ${part}: multiple references`, "one reference", "another");
@@ -116,6 +120,20 @@ async function visitRun(
     collect(openPage(data, id, { path, offset: id * pageSize }), path, pageSize, next);
   }
   return end;
+}
+
+/** What is still to be read of a page of `length` bytes that begins with `first`: large values tell nothing of the tree, and are left out. */
+function partsToCheck(first: Buffer, length: number): (readonly [from: number, to: number])[] {
+  const { flags, count } = readPageHeader(first);
+  const fewAndLarge = flags === pageFlags.leaf && PAGE_HEADER_BYTES + count * ELEMENT_BYTES <= first.length && length > count * BRIDGED_PAGES * first.length;
+  if (!fewAndLarge) return [[first.length, length]];
+  // not checked yet: whatever it says is kept inside the page
+  const page = new Page(0, true, count, 0, first);
+  return Array.from({ length: count }, (_, index) => {
+    const start = page.keyStartAt(index);
+    const end = start + page.keySizeAt(index) + (page.flagsAt(index) === 0 ? 0 : page.valueSizeAt(index));
+    return [Math.min(start, length), Math.min(end, length)];
+  });
 }
 
 /** Pages that a page refers to: children, and roots of nested buckets. */

@@ -21,7 +21,7 @@ import { Wal } from "../../etcd/wal/wal.ts";
 import { readKeys } from "./snapshot-keys.ts";
 
 const DIGEST_BYTES = 32;
-const COPY_BYTES = 1 << 20;
+const COPY_BYTES = 256 * 1024;
 /** Handed to the disk before the next so many come. */
 const SYNC_BYTES = 16 * 1024 * 1024;
 
