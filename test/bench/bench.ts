@@ -15,6 +15,8 @@ import { hasChromium, windowFigures } from "./window.ts";
 
 // the program as it is built: with the flags and the code cache that it has in use, which a bundle made for a test has not
 process.env.OUR_ETCD ??= fileURLToPath(new URL("../../dist/bin/etcd", import.meta.url));
+// its first line unsets this for the programs, which the harness starts with node itself
+delete process.env.NODE_EXTRA_CA_CERTS;
 
 const { values } = parseArgs({
   options: {
@@ -34,18 +36,18 @@ const plan: Plan = values.quick
       starts: 5,
       watchRounds: 2,
       watchPuts: 10,
-      snapshotRounds: 1,
+      snapshotRounds: 7,
       snapshotMegabytes: 100,
     }
   : {
       seconds: 2,
       rounds: 5,
       inFlight: [1, 4, 64, 128, 512],
-      failovers: 30,
+      failovers: 100,
       starts: 30,
       watchRounds: 3,
       watchPuts: 50,
-      snapshotRounds: 3,
+      snapshotRounds: 15,
       snapshotMegabytes: 100,
     };
 const windowRounds = values.quick ? 1 : 3;

@@ -13,6 +13,7 @@ export interface Row {
 interface Figure {
   readonly unit: string;
   readonly better: "higher" | "lower";
+  readonly middle: (values: readonly number[]) => number;
   readonly ours: number[];
   readonly etcd: number[];
 }
@@ -23,13 +24,15 @@ export function median(values: readonly number[]): number {
   return sorted.length === 0 ? Number.NaN : sorted.length % 2 === 1 ? sorted[middle]! : (sorted[middle - 1]! + sorted[middle]!) / 2;
 }
 
+export const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
+
 export class Figures {
   private readonly all = new Map<string, Figure>();
 
-  note(real: boolean, name: string, unit: string, better: "higher" | "lower", value: number): void {
+  note(real: boolean, name: string, unit: string, better: "higher" | "lower", value: number, middle = median): void {
     let figure = this.all.get(name);
     if (figure === undefined) {
-      figure = { unit, better, ours: [], etcd: [] };
+      figure = { unit, better, middle, ours: [], etcd: [] };
       this.all.set(name, figure);
     }
     (real ? figure.etcd : figure.ours).push(value);
@@ -37,9 +40,9 @@ export class Figures {
   }
 
   rows(): Row[] {
-    return [...this.all].map(([name, { unit, better, ours, etcd }]) => {
-      const mine = median(ours);
-      const theirs = etcd.length === 0 ? null : median(etcd);
+    return [...this.all].map(([name, { unit, better, middle, ours, etcd }]) => {
+      const mine = middle(ours);
+      const theirs = etcd.length === 0 ? null : middle(etcd);
       return { name, unit, better, ours: mine, etcd: theirs, ratio: theirs === null ? null : better === "higher" ? mine / theirs : theirs / mine };
     });
   }

@@ -8,7 +8,7 @@ import { Client, connect } from "../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../member/harness/cluster-processes.ts";
 import { get, keyOf, put, rangeOf, VALUE } from "./calls.ts";
 import { fanOut } from "./fan-out.ts";
-import { type Figures, median } from "./figures.ts";
+import { type Figures, mean, median } from "./figures.ts";
 import { type Call, generate } from "./generator.ts";
 import { firstWrite, follows, kinds, leaderOf, pause, programOf, rival, type Side, withBoth } from "./pair.ts";
 import { cpuSeconds, residentMegabytes } from "./process-figures.ts";
@@ -163,7 +163,7 @@ export async function failovers(figures: Figures, plan: Plan): Promise<void> {
         await leader.stop("SIGKILL");
         await firstWrite(cluster.endpoints);
         const took = performance.now() - killed;
-        figures.note(real, "three members: failover after kill -9 of the leader", "ms", "lower", took);
+        figures.note(real, `three members: failover after kill -9 of the leader, mean of ${plan.failovers}`, "ms", "lower", took, mean);
         figures.note(real, "three members: of it, from the first candidate to the first write", "ms", "lower", took - (firstCandidate(cluster, since) - since));
         await leader.start(cluster.initialCluster, "existing");
         await follows(leader);
