@@ -8,6 +8,8 @@ export interface CallOptions {
   /** ms from now; told to the server as grpc-timeout too */
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal;
+  /** Gives so many bytes for a response to lie in: for a reader that uses memory again. */
+  readonly memory?: (bytes: number) => Buffer;
 }
 
 /** A streaming call that is open: write requests, iterate responses. */

@@ -124,6 +124,7 @@ export class Http2Call<Request, Response> implements StreamHandler {
             this.onMessage(this.method.response.decode(message));
           },
           FIRST_BODY_BYTES,
+          this.options.memory ?? Buffer.allocUnsafe,
         );
         this.deframer.push(bytes.subarray(start, end));
       } catch (error) {

@@ -2,7 +2,7 @@
  * A Channel over our own HTTP/2. One connection, dialled by the first call and again by the next call after it was lost;
  * a call never waits longer than its own deadline. Texts of transport failures are grpc-go's, because tools print them.
  */
-import { connect as connectSocket, type Socket } from "node:net";
+import { connect as connectSocket, type NetConnectOpts, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { type AddressBook, plainAddressBook } from "../../ground/platform/address-book.ts";
 import type { Pairs } from "../../ground/h2/hpack-encoder.ts";
@@ -45,6 +45,20 @@ type AnyMethod = MethodInfo<never, never> | MethodInfo;
 const NO_METADATA: Readonly<Record<string, string>> = {};
 /** What `leavesOnGoaway` gives answers that are on their way, ms. */
 const LEAVE_MS = 50;
+
+const READ_BYTES = 256 * 1024;
+let readMemory: Buffer | undefined;
+
+/** A socket whose chunks all lie in the same memory, each until the next is read: new memory for each was a third of a snapshot's cost. */
+function connectLending(address: NetConnectOpts): Socket {
+  const buffer = (readMemory ??= Buffer.allocUnsafeSlow(READ_BYTES));
+  const callback = (count: number): boolean => {
+    socket.emit("data", buffer.subarray(0, count));
+    return true;
+  };
+  const socket = connectSocket({ ...address, onread: { buffer, callback } });
+  return socket;
+}
 
 export class Http2Channel implements MemberChannel {
   readonly endpoint: string;
@@ -168,7 +182,8 @@ export class Http2Channel implements MemberChannel {
     const { target } = this.target;
     if ("flaw" in target) return Promise.reject(new ConnectionError(notDialled(`tcp: ${target.flaw}`), false));
     return new Promise((resolve, reject) => {
-      const socket: Socket = connectSocket(dialOptions(target, this.book));
+      const address = dialOptions(target, this.book);
+      const socket = this.tls === undefined ? connectLending(address) : connectSocket(address);
       let failureText = (error: NodeJS.ErrnoException): string => dialFailure(this.target, error);
       const fail = (error: NodeJS.ErrnoException | StatusError): void => {
         clearTimeout(timer);

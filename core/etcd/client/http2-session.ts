@@ -6,8 +6,8 @@ import type { ConnectionFault } from "../../ground/h2/protocol.ts";
 import { type LinkEvents, SocketLink } from "../../ground/h2/socket-link.ts";
 import type { Stream, StreamHandler } from "../../ground/h2/stream.ts";
 
-/** What a single stream may have in flight towards us; the connection gets eight times that. */
-const STREAM_WINDOW_BYTES = 1 << 20;
+/** What a single stream may have in flight towards us; the connection gets eight times that. With less, a snapshot's two ends take turns. */
+const STREAM_WINDOW_BYTES = 4 << 20;
 /** grpc-go's default bound of a response's headers. */
 const HEADER_LIST_BYTES_MAX = 64 * 1024;
 /** Calls that wait until the server takes more of them. */

@@ -25,6 +25,20 @@ describe("messages in a byte stream", () => {
     );
   });
 
+  it("outlive the chunks they came in, where there is memory for them", () => {
+    fc.assert(
+      fc.property(fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 }), fc.integer({ min: 1, max: 100 }), (messages, size) => {
+        const stream = Buffer.concat(messages.map((message) => frame(message)));
+        const seen: Buffer[] = [];
+        const deframer = new Deframer(1000, (message) => seen.push(message), 16, Buffer.allocUnsafe);
+        const chunk = Buffer.alloc(size);
+        for (let position = 0; position < stream.length; position += size) deframer.push(chunk.subarray(0, stream.copy(chunk, 0, position)));
+        chunk.fill(0xee);
+        expect(seen.map((message) => [...message])).toEqual(messages.map((message) => [...message]));
+      }),
+    );
+  });
+
   it("a message above the limit is refused before it is read", () => {
     const deframer = new Deframer(10, () => undefined);
     const head = Buffer.from([0, 0, 0, 0, 11]);

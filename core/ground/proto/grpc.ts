@@ -21,7 +21,7 @@ const FIRST_BODY_BYTES = 16 * 1024;
 
 /**
  * Cuts a byte stream into messages. Messages may be split anywhere; one that lies whole in a chunk is given as a view of
- * it. Memory held is one message at most.
+ * it, unless there is `memory`. Memory held is one message at most.
  */
 export class Deframer {
   private head: Buffer | undefined;
@@ -36,6 +36,8 @@ export class Deframer {
     private readonly onMessage: (message: Buffer, compressed: boolean) => void,
     /** messages up to this size get their memory at once */
     private readonly firstBodyBytes = FIRST_BODY_BYTES,
+    /** where chunks do not outlive `push`: gives so many bytes, to which a message is copied */
+    private readonly memory?: (bytes: number) => Buffer,
   ) {}
 
   push(chunk: Buffer): void {
@@ -64,11 +66,11 @@ export class Deframer {
         this.begin(head, 0);
       }
       const length = this.length;
-      if (end - position >= length) {
+      if (end - position >= length && (this.memory === undefined || length === 0)) {
         this.emit(chunk.subarray(position, position + length));
         position += length;
       } else {
-        this.body = Buffer.allocUnsafe(Math.min(length, this.firstBodyBytes));
+        this.body = (this.memory ?? Buffer.allocUnsafe)(Math.min(length, this.firstBodyBytes));
         this.filled = 0;
       }
     }

@@ -1,20 +1,13 @@
 /** snapshot save; status and restore as 3.5 had them, done by etcdutl with 3.5's note. */
-import { createHash } from "node:crypto";
-import type { FileHandle } from "node:fs/promises";
 import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
 import { Code, goStatusText, StatusError } from "../../../ground/proto/errors.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { humanBytes } from "../../go/text.ts";
 import { clientLogText, connected } from "../connection.ts";
 import { logLine } from "../globals.ts";
+import { SnapshotDownload } from "../snapshot-download.ts";
 import { bad } from "./arguments.ts";
 import { constants, open, rename, rm } from "../../../ground/platform/rights/fs.ts";
-
-const TRAILER_BYTES = 32;
-/** Written at one go: a message holds 32 KiB, and each write is a change of threads. */
-const WRITE_BYTES = 1024 * 1024;
-/** Handed to the disk before the next so many come: the last sync has little left to do. */
-const SYNC_BYTES = 16 * 1024 * 1024;
 
 const EXAMPLE = `# Of the member on this host, under a name with the time in it
 etcdctl snapshot save /backup/etcd-$(date +%Y%m%d-%H%M%S).db
@@ -48,7 +41,8 @@ const save: Command = {
         try {
           logLine(io, "info", "created temporary db file", { path: `${name}.part` });
           const options = flags.changed("command-timeout") ? connection.brief() : connection.lasting();
-          const stream = connection.client.channel.stream(pb.MaintenanceService.Snapshot, options);
+          const download = new SnapshotDownload(file);
+          const stream = connection.client.channel.stream(pb.MaintenanceService.Snapshot, { ...options, memory: download.memory });
           try {
             await stream.write(pb.SnapshotRequest.create());
           } catch (error) {
@@ -59,35 +53,15 @@ const save: Command = {
           stream.closeWrite();
           logLine(io, "info", "opened snapshot stream; downloading", {}, "client");
           logLine(io, "info", "fetching snapshot", { endpoint: connection.endpoints[0] });
-          // the last 32 bytes are the digest of all before them: checked here, kept in the file
-          const digest = createHash("sha256");
-          let tail: Buffer = Buffer.alloc(0);
-          const writer = new Behind(file);
-          let gathered: Buffer[] = [];
-          let gatheredBytes = 0;
           for await (const { blob, version: told } of stream.responses) {
             version = told !== "" ? told : version;
-            gathered.push(blob);
-            gatheredBytes += blob.length;
-            bytes += blob.length;
-            // what has left the trailer's place is hashed where it lies; only scraps are copied
-            const whole = blob.length >= TRAILER_BYTES;
-            if (whole) digest.update(tail);
-            const seen = whole ? blob : Buffer.concat([tail, blob]);
-            const cut = Math.max(0, seen.length - TRAILER_BYTES);
-            digest.update(seen.subarray(0, cut));
-            tail = seen.subarray(cut);
-            if (gatheredBytes < WRITE_BYTES) continue;
-            await writer.write(gathered, gatheredBytes);
-            gathered = [];
-            gatheredBytes = 0;
+            download.add(blob);
           }
-          await writer.write(gathered, gatheredBytes);
-          await writer.end();
+          await download.durable();
           logLine(io, "info", "completed snapshot read; closing", {}, "client");
-          if (bytes % 512 !== TRAILER_BYTES) throw new ExitError(Exit.Interrupted, `sha256 checksum not found [bytes: ${bytes}]`);
-          const computed = digest.digest();
-          if (!computed.equals(tail)) throw new ExitError(Exit.Interrupted, `expected sha256 [${[...tail].join(" ")}], got [${[...computed].join(" ")}]`);
+          const flaw = download.flaw();
+          if (flaw !== undefined) throw new ExitError(Exit.Interrupted, flaw);
+          bytes = download.bytes;
         } finally {
           await file.close();
         }
@@ -111,43 +85,6 @@ const save: Command = {
     });
   },
 };
-
-/** Writes behind the reader: one write is on its way while more comes, and the disk gets its work early. */
-class Behind {
-  private writing: Promise<void> = Promise.resolve();
-  private syncing: Promise<void> = Promise.resolve();
-  private unsynced = 0;
-
-  constructor(private readonly file: FileHandle) {}
-
-  /** Resolves when the write before this one is done. @throws what that one, or an early sync, failed with */
-  async write(buffers: readonly Buffer[], bytes: number): Promise<void> {
-    await this.writing;
-    if (bytes === 0) return;
-    this.writing = writeAll(this.file, buffers, bytes);
-    // told by whoever awaits it next
-    this.writing.catch(() => undefined);
-    this.unsynced += bytes;
-    if (this.unsynced < SYNC_BYTES) return;
-    this.unsynced = 0;
-    await this.syncing;
-    this.syncing = this.file.datasync();
-    this.syncing.catch(() => undefined);
-  }
-
-  /** Resolves when all is durable. */
-  async end(): Promise<void> {
-    await this.writing;
-    await this.syncing;
-    await this.file.sync();
-  }
-}
-
-async function writeAll(file: FileHandle, buffers: readonly Buffer[], bytes: number): Promise<void> {
-  const { bytesWritten } = await file.writev(buffers as Buffer[]);
-  // a short write is how a nearly full disk answers: the rest tells why
-  if (bytesWritten < bytes) await file.writeFile(Buffer.concat(buffers).subarray(bytesWritten));
-}
 
 /** A failure of open as Go words it. */
 function goFileError(error: NodeJS.ErrnoException, path: string): string {
