@@ -6,4 +6,8 @@ export const onceFailed: readonly { readonly scene: string; readonly seed: numbe
   { scene: "compaction-and-watches", seed: 7 },
   // a read after a lone member's restart was too early
   { scene: "death-at-a-call", seed: 6 },
+  // a database was built upon a commit that a power cut took back
+  { scene: "users-and-roles", seed: 2_612_261_455 },
+  // entries were acknowledged that a killed member had not synced
+  { scene: "killed-then-power-cut", seed: 4 },
 ];

@@ -82,6 +82,28 @@ describe("after a power cut", () => {
     });
   }
 
+  it("that follows a kill, what the killed one had left unsynced is not built upon", async () => {
+    for (let stop = 1; stop < 30; stop++) {
+      for (let later = 1; later < 8; later++) {
+        const random = seededRandom(stop * 100 + later);
+        const disk = new SimulatedDisk(random);
+        const { acknowledged: first } = await live(disk, random, {}, "", 3);
+        disk.stopAfter(stop);
+        await live(disk, random, {}, first, 6);
+        disk.kill();
+        const reopened = await Database.open(disk, "/db");
+        const found = contentOf(reopened);
+        await reopened.close();
+        disk.stopAfter(later);
+        const { acknowledged, attempted } = await live(disk, random, {}, found, 2);
+        disk.crash();
+        const database = await Database.open(disk, "/db");
+        expect([acknowledged, attempted]).toContain(contentOf(database));
+        await database.close();
+      }
+    }
+  });
+
   it("a commit that failed takes nothing with it, and no other follows", async () => {
     for (const fault of ["full", "fsyncFails"] as const) {
       const disk = new SimulatedDisk(seededRandom(7));

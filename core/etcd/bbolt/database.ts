@@ -75,6 +75,8 @@ export class Database {
       file = await disk.open(path, readOnly ? "read" : "create");
       if (kind !== undefined) lock ??= await disk.lock(path, kind);
       const meta = await metaOf(file, path, options);
+      // a killed writer's last meta page may not be on the disk yet, and the pages of the one before are about to be written over
+      if (!readOnly) await file.datasync();
       const needed = meta.hwm * meta.pageSize;
       const length = file.size();
       if (length < needed) throw damaged("bbolt.truncated", path, length, "the file is shorter than its meta page says", `${needed} bytes`, `${length} bytes`);

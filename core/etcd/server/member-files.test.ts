@@ -4,6 +4,9 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { seededRandom } from "../../ground/platform/random.ts";
+import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
+import { openBackend } from "../backend/open-backend.ts";
 import { silentLog } from "./log.ts";
 import { openFiles } from "./member-files.ts";
 
@@ -17,5 +20,26 @@ it("a data-dir that cannot be had is told in etcd's words", async () => {
     await expect(opened).rejects.toMatchObject({ code: "ENOTDIR", message: `cannot access data directory: mkdir ${dataDir}: not a directory` });
   } finally {
     rmSync(folder, { recursive: true, force: true });
+  }
+});
+
+it("a database that a killed member had only just put in place is still there after a power cut", async () => {
+  const key = Buffer.from("which");
+  for (let seed = 1; seed <= 8; seed++) {
+    const disk = new SimulatedDisk(seededRandom(seed), { strictNames: true });
+    const open = () => openFiles(disk, nodeClock, { version: "3.7.4", dataDir: "/d", walDir: undefined, backend: {}, stop: undefined }, silentLog);
+    await disk.makeDirectory("/d/member/snap");
+    for (const name of ["db", "successor"]) {
+      const backend = await openBackend(disk, nodeClock, `/d/member/snap/${name}`);
+      backend.put("meta", key, Buffer.from(name));
+      backend.put("meta", Buffer.from("storageVersion"), Buffer.from("3.7.0"));
+      await backend.close();
+    }
+    await disk.syncDirectory("/d/member/snap");
+    await disk.rename("/d/member/snap/successor", "/d/member/snap/db");
+    disk.kill();
+    await open();
+    disk.crash();
+    expect((await open()).backend.get("meta", key)?.toString()).toBe("successor");
   }
 });

@@ -98,6 +98,8 @@ export async function openFiles(disk: Disk, clock: Clock, options: FilesOptions,
   try {
     // from here on they are nobody else's: neither a copy that a defragmentation is making, nor a log that is only just being begun
     await snapshotter.removeLeftovers();
+    // a member that was killed may have renamed a database, and not made that durable
+    await disk.syncDirectory(names.snap);
     const haveWal = await walExists(disk, names.wal);
     const index = consistentIndexOf(backend);
     log.info("restore consistentIndex", { index });

@@ -128,3 +128,23 @@ describe("a power cut", () => {
     }
   });
 });
+
+it("what is read from the log of a killed process outlives a power cut: raft acknowledges it without writing it again", async () => {
+  let read = 0;
+  for (let stop = 1; stop < 45; stop++) {
+    for (let seed = 1; seed <= 3; seed++) {
+      const disk = new SimulatedDisk(seededRandom(stop * 10 + seed), { strictNames: true });
+      await disk.makeDirectory("/data");
+      await disk.syncDirectory("/");
+      disk.stopAfter(stop);
+      await work(disk, { entries: 0, term: 0, created: false }).catch(() => undefined);
+      disk.kill();
+      if (!(await walExists(disk, directory))) continue;
+      const { lastIndex } = await recover(disk);
+      disk.crash();
+      expect((await recover(disk)).lastIndex, `killed at change ${stop}`).toBe(lastIndex);
+      read += lastIndex;
+    }
+  }
+  expect(read).toBeGreaterThan(0);
+});

@@ -148,7 +148,7 @@ export class Wal {
   }
 
   /**
-   * All from the snapshot on. When it resolves, what followed the last valid record is zeroed and the log takes appends.
+   * All from the snapshot on. When it resolves, all that is durable, what followed the last valid record is zeroed, and the log takes appends.
    * @throws WalError; the log stays closed for writing then
    */
   async readAll(): Promise<WalContents> {
@@ -164,10 +164,18 @@ export class Wal {
     // a zero word may be followed by remains of a torn write, which new records would cover only in part
     await file.truncate(decoder.lastOffset);
     await file.allocate(size);
+    await this.syncWhatWasFound();
     this.lastEntry = Math.max(fold.lastIndex, contents.snapshotFound ? start.index : 0);
     this.state = contents.hardState;
     this.begin(new RecordEncoder(decoder.crc), contents.metadata, decoder.lastOffset);
     return contents;
+  }
+
+  /** A killed writer's last records and names may be in the kernel's memory only, and raft acknowledges what it has without saving it again. */
+  private async syncWhatWasFound(): Promise<void> {
+    if (this.options.unsafeNoFsync) return;
+    await this.tail.file.datasync();
+    for (const directory of [this.directory, dirname(this.directory)]) await this.disk.syncDirectory(directory);
   }
 
   /**
