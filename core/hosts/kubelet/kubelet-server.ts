@@ -1,6 +1,6 @@
 /**
- * What a kubelet serves to its API servers at port 10250 (kubernetes pkg/kubelet/server): the logs of its containers, and commands in
- * them, for `kubectl logs` and `kubectl exec`.
+ * What a kubelet serves to its API servers at port 10250 (kubernetes pkg/kubelet/server): the logs of its containers, streams to
+ * them, and pages about itself.
  * It shows a certificate that it signed itself, as a kubelet of kubeadm does, and lets in who has one of the cluster's authority.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -23,6 +23,8 @@ export interface KubeletServerOptions {
   readonly address: string;
   /** authentication.x509.clientCAFile */
   readonly clientCa: string;
+  /** as its file had it when the kubelet started */
+  readonly config: unknown;
   readonly tree: FileTree;
   readonly book: HostAddressBook;
   readonly clock: Clock;
@@ -35,6 +37,7 @@ export interface KubeletServerOptions {
 export const KUBELET_PORT = 10_250;
 const PKI = "/var/lib/kubelet/pki/kubelet";
 const DAYS = 365;
+const STREAMS = ["exec", "attach", "portForward"];
 
 /** Made once, where there is none. */
 function ownCertificate({ tree, node, address, clock }: KubeletServerOptions): { readonly cert: string; readonly key: string } {
@@ -65,6 +68,8 @@ export function wantedLines(lines: readonly ContainerLogLine[], query: URLSearch
 
 export class KubeletServer {
   private readonly server: Server;
+  /** connections that speak another protocol, which the server knows no more */
+  private readonly joined = new Set<Socket>();
 
   constructor(private readonly options: KubeletServerOptions) {
     const { address, book, clientCa, log, tree } = options;
@@ -84,36 +89,27 @@ export class KubeletServer {
   close(): void {
     this.server.close();
     this.server.closeAllConnections();
+    for (const socket of this.joined) socket.destroy();
   }
 
-  /** The newest one first. */
+  /** The newest one first. @param name undefined: any of the pod */
   private found(namespace: string | undefined, pod: string | undefined, name: string | undefined): Container[] {
     return this.options.runtime.containers
-      .filter((one) => one.sandbox.pod.namespace === namespace && one.sandbox.pod.name === pod && one.spec.name === name)
+      .filter((one) => one.sandbox.pod.namespace === namespace && one.sandbox.pod.name === pod && one.spec.name === (name ?? one.spec.name))
       .sort((a, b) => b.createdAt - a.createdAt);
   }
 
   private async join(request: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
     const url = new URL(request.url ?? "/", "https://localhost");
-    const [what, ...place] = url.pathname.split("/").slice(1).map(decodeURIComponent);
+    const [what = "", ...place] = url.pathname.split("/").slice(1).map(decodeURIComponent);
+    const refuse = (status: string): void => void socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
+    socket.on("error", () => socket.destroy());
     const container = this.found(place[0], place[1], place[2])[0];
-    const refusal = !(request.socket as TLSSocket).authorized
-      ? "401 Unauthorized"
-      : what !== "exec" || container === undefined
-        ? "404 Not Found"
-        : request.headers.upgrade?.toLowerCase() === "websocket"
-          ? ""
-          : "400 Bad Request";
-    if (refusal !== "" || container === undefined) {
-      socket.end(`HTTP/1.1 ${refusal}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
-      return;
-    }
-    const [{ WebSocketServer }, { serveExec }] = await Promise.all([import("ws"), import("./exec-stream.ts")]);
-    const has = (name: string): boolean => /^(1|true)$/.test(url.searchParams.get(name) ?? "");
-    const { containers, world } = this.options;
-    new WebSocketServer({ noServer: true }).handleUpgrade(request, socket, head, (client) => {
-      void serveExec(client, { world: world(), containers, id: container.id, command: url.searchParams.getAll("command"), tty: has("tty") }, has("stdin"));
-    });
+    if (!(request.socket as TLSSocket).authorized) return refuse("401 Unauthorized");
+    if (!STREAMS.includes(what) || container === undefined) return refuse("404 Not Found");
+    const { serveStream } = await import("./streams/index.ts");
+    this.joined.add(socket.once("close", () => this.joined.delete(socket)));
+    if (!serveStream(what, url.searchParams, container, { request, socket, head }, this.options)) refuse("400 Bad Request");
   }
 
   private answer(request: IncomingMessage, response: ServerResponse): void {
@@ -122,6 +118,7 @@ export class KubeletServer {
     const [what, namespace, pod, name] = url.pathname.split("/").slice(1).map(decodeURIComponent);
     if (!(request.socket as TLSSocket).authorized) refuse(401, "Unauthorized");
     else if (what === "healthz") refuse(200, "ok");
+    else if (what === "configz") response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify({ kubeletconfig: this.options.config }));
     else if (what !== "containerLogs") refuse(404, "404 page not found\n");
     else {
       const all = this.found(namespace, pod, name);

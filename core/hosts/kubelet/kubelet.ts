@@ -89,7 +89,7 @@ export class Kubelet implements RunningService {
   private begin(settings: KubeletSettings): void {
     const { options, log } = this;
     const { tree, book, clock, version } = options;
-    const { folder, clientCa } = settings;
+    const { folder, clientCa, config } = settings;
     const node = settings.node || options.host;
     const credentials = settings.kubeconfig === "" ? undefined : credentialsOf(settings, tree);
     log.info("server.go:520", "Kubelet version", { kubeletVersion: version });
@@ -99,7 +99,7 @@ export class Kubelet implements RunningService {
     );
     if (credentials?.isBootstrap === true) void this.bootstrap(credentials.access, node, settings);
     else if (credentials !== undefined) this.join(credentials.access, node, settings);
-    this.server = new KubeletServer({ ...options, node, clientCa, log });
+    this.server = new KubeletServer({ ...options, node, clientCa, config, log });
     this.health = createServer((_, response) => response.setHeader("connection", "close").end("ok")).unref();
     this.health
       .on("error", (error) => log.error("server.go:950", "Failed to start healthz server", error.message))

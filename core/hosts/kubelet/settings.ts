@@ -19,6 +19,8 @@ export interface KubeletSettings {
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly { readonly key: string; readonly value: string; readonly effect: string }[];
   readonly maxPods: string;
+  /** the whole KubeletConfiguration */
+  readonly config: unknown;
 }
 
 /** A KubeletConfiguration. @throws Error in the kubelet's words */
@@ -74,5 +76,6 @@ export function kubeletSettings(args: readonly string[], tree: FileTree, runtime
     labels: Object.fromEntries(list("node-labels").map(([name = "", value = ""]) => [name, value])),
     taints: list("register-with-taints").map((parts) => ({ key: parts[0]!, value: parts.length > 2 ? parts[1]! : "", effect: parts.at(-1)! })),
     maxPods: setting("max-pods", "maxPods") || "110",
+    config,
   };
 }

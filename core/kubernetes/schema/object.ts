@@ -99,6 +99,7 @@ export interface Subresource {
     | "approval"
     | "attach"
     | "portforward"
+    | "proxy"
     | "ephemeralcontainers"
     | "token"
     | "finalize";

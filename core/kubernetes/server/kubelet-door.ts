@@ -1,5 +1,5 @@
 /**
- * The way to a node's kubelet, for logs and exec (kubernetes pkg/kubelet/client, apimachinery util/proxy): HTTPS to
+ * The way to a node's kubelet, for logs, streams and its own pages (kubernetes pkg/kubelet/client, apimachinery util/proxy): HTTPS to
  * the node's address and port, with this server's certificate. Where nobody listens there the client is told what dialling said.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -20,6 +20,8 @@ export interface KubeletCredentials {
 
 const PORT = 10_250;
 const DIAL_MS = 10_000;
+/** Where a kubelet has another name for it than the API. */
+const STEPS: Readonly<Record<string, string>> = { log: "containerLogs", portforward: "portForward" };
 
 /** Where a pod's kubelet listens, and what it calls the pod's streams there. */
 export interface KubeletPlace {
@@ -40,15 +42,20 @@ export class KubeletDoor {
     const on = textAt(pod, "spec.nodeName");
     if (on === "") throw badRequest(`pod ${name} does not have a host assigned`);
     if (node === undefined) throw internal(`nodes "${on}" not found`);
-    const addresses = listAt(node, "status.addresses").filter(isMap);
-    const host = this.credentials.addressTypes.map((type) => addresses.find((one) => one["type"] === type)).find((one) => one !== undefined);
-    if (host === undefined) throw internal(`no preferred addresses found; known addresses: []`);
     const passed = new URLSearchParams(query);
     const container = passed.get("container") ?? "";
     passed.delete("container");
-    const rest = passed.size === 0 ? "" : `?${passed.toString()}`;
-    const step = `${subresource === "log" ? "containerLogs" : subresource}/${namespace}/${name}/${containerOf(pod, container)}`;
-    return { host: String(host["address"]), port: numberAt(node, "status.daemonEndpoints.kubeletEndpoint.Port", 0) || PORT, path: `/${step}${rest}` };
+    const step = `${STEPS[subresource] ?? subresource}/${namespace}/${name}`;
+    return this.placeOn(node, subresource === "portforward" ? step : `${step}/${containerOf(pod, container)}`, passed);
+  }
+
+  /** @param path without its first slash @throws ApiError 500 */
+  placeOn(node: KubeObject, path: string, query: URLSearchParams): KubeletPlace {
+    const addresses = listAt(node, "status.addresses").filter(isMap);
+    const host = this.credentials.addressTypes.map((type) => addresses.find((one) => one["type"] === type)).find((one) => one !== undefined);
+    if (host === undefined) throw internal(`no preferred addresses found; known addresses: []`);
+    const port = numberAt(node, "status.daemonEndpoints.kubeletEndpoint.Port", 0) || PORT;
+    return { host: String(host["address"]), port, path: `/${path}${query.size === 0 ? "" : `?${query.toString()}`}` };
   }
 
   /** Passes a request that is not upgraded, such as for a log, and its answer. @throws ApiError 500 */

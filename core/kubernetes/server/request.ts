@@ -53,7 +53,8 @@ export function requestInfo(method: string, path: string, query: URLSearchParams
     namespace: plural === "namespaces" && group === "" ? "" : namespace,
     plural,
     name,
-    subresource: sub.join("/"),
+    // what follows is the path of whom it leads to
+    subresource: sub[0] === "proxy" ? "proxy" : sub.join("/"),
     verb,
   };
 }

@@ -79,6 +79,12 @@ export class Subresources {
       case "token":
         await answers.plain(call, 201, await tokensOrNone(this.options.accounts).issue(await reads.get(namespace, name), await objectOf(call, kinds, known)));
         return;
+      case "proxy": {
+        // the path as it was sent, behind /api/v1/nodes/NAME/proxy/
+        const below = info.path.split("/").slice(6).join("/");
+        await this.options.kubelets.pass(this.options.kubelets.placeOn(await reads.get("", name), below, query), response);
+        return;
+      }
       case "exec":
       case "attach":
       case "portforward":
@@ -106,12 +112,6 @@ export class Subresources {
     if (isPretended(pod))
       throw badRequest(
         `pod ${pod.metadata.name ?? ""} is pretended on node ${name}: no container of it runs, so there is nothing for ${info.subresource} to reach`,
-      );
-    if (info.subresource === "attach" || info.subresource === "portforward")
-      throw badRequest(
-        info.subresource === "attach"
-          ? `the lab's kubelets do not attach: kubectl logs -f shows what ${pod.metadata.name ?? ""} writes`
-          : `the lab's kubelets forward no ports: ${pod.metadata.name ?? ""} has the network of its host, and is reached at ${textAt(pod, "status.hostIP")}`,
       );
     const nodes = this.options.api.named("", "nodes")!;
     const node = name === "" ? undefined : await nodes.reads.get("", name).catch(orUndefined);

@@ -395,7 +395,7 @@ export const apis: readonly Api[] = [
         verbs: STORED.filter((verb) => verb !== "deletecollection"),
         more: [{ name: "finalize", kind: "Namespace", verbs: ["update"] }],
       },
-      Node: { short: ["no"], cluster: true, prefix: "minions", status: true },
+      Node: { short: ["no"], cluster: true, prefix: "minions", status: true, more: [{ name: "proxy", kind: "NodeProxyOptions", verbs: ["get"] }] },
       PersistentVolumeClaim: { short: ["pvc"], status: true },
       PersistentVolume: { short: ["pv"], cluster: true, status: true },
       Pod: { short: ["po"], categories: ["all"], status: true, more: POD_SUBRESOURCES },

@@ -1,22 +1,13 @@
-/**
- * `kubectl exec` over a WebSocket (apimachinery util/remotecommand, v5.channel.k8s.io): each message begins with the number of its
- * stream. What runs has the container's files and programs, as in `crictl exec`.
- */
+/** `kubectl exec` over a WebSocket. What runs has the container's files and programs, as in `crictl exec`. */
 import type { RawData, WebSocket } from "ws";
-import { execInContainer } from "../shell/commands/container-exec.ts";
-import { ContainerError, type ContainerDesk } from "../shell/containers.ts";
-import { ShellSession } from "../shell/shell-session.ts";
-import { TerminalSession } from "../shell/terminal-session.ts";
-import type { ShellTerminal } from "../shell/terminal.ts";
-import type { ShellHost, ShellWorld } from "../shell/world.ts";
+import { execInContainer } from "../../shell/commands/container-exec.ts";
+import { ContainerError, type ContainerDesk } from "../../shell/containers.ts";
+import { ShellSession } from "../../shell/shell-session.ts";
+import { TerminalSession } from "../../shell/terminal-session.ts";
+import type { ShellTerminal } from "../../shell/terminal.ts";
+import type { ShellHost, ShellWorld } from "../../shell/world.ts";
+import { CLOSE, ERROR, RESIZE, sendOn, STDERR, STDIN, STDOUT } from "./channels.ts";
 
-const STDIN = 0;
-const STDOUT = 1;
-const STDERR = 2;
-const ERROR = 3;
-const RESIZE = 4;
-/** followed by the number of the stream that has come to its end */
-const CLOSE = 255;
 const SHELL = /^(?:\/bin\/)?(?:ba)?sh$/;
 
 export interface ExecRequest {
@@ -63,9 +54,7 @@ export async function serveExec(socket: WebSocket, request: ExecRequest, hasInpu
   const input = new Input();
   if (!hasInput) input.end();
   let typed: TerminalSession | undefined;
-  const send = (stream: number, data: Buffer | string): void => {
-    if (data.length > 0) socket.send(Buffer.concat([Buffer.from([stream]), Buffer.from(data as string)]));
-  };
+  const send = (stream: number, data: Buffer | string): void => sendOn(socket, stream, data);
   socket.on("message", (raw: RawData) => {
     const data = bytesOf(raw);
     const rest = data.subarray(1);

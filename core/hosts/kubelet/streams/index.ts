@@ -1,0 +1,46 @@
+/** What a kubelet does with a client that asks for another protocol. Loaded when the first one comes. */
+import type { IncomingMessage } from "node:http";
+import type { Socket } from "node:net";
+import { createWebSocketStream, type WebSocket, WebSocketServer } from "ws";
+import type { AddressBook } from "../../../ground/platform/address-book.ts";
+import type { ContainerDesk } from "../../shell/containers.ts";
+import type { ShellWorld } from "../../shell/world.ts";
+import type { Container } from "../container-runtime.ts";
+import { serveAttach } from "./attach.ts";
+import { serveExec } from "./exec.ts";
+import { PORT_FORWARD, servePortForward } from "./port-forward.ts";
+
+export interface Upgrade {
+  readonly request: IncomingMessage;
+  readonly socket: Socket;
+  /** what has come behind the request already */
+  readonly head: Buffer;
+}
+
+export interface StreamParts {
+  readonly book: AddressBook;
+  readonly containers: ContainerDesk;
+  readonly world: () => ShellWorld;
+}
+
+/** @param what the first step of the path @returns false: not in the protocol that was asked for */
+export function serveStream(what: string, query: URLSearchParams, container: Container, upgrade: Upgrade, { book, containers, world }: StreamParts): boolean {
+  const { request, socket, head } = upgrade;
+  const protocol = request.headers.upgrade?.toLowerCase();
+  if (protocol === "spdy/3.1" && what === "portForward") {
+    socket.write(`HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: SPDY/3.1\r\nX-Stream-Protocol-Version: ${PORT_FORWARD}\r\n\r\n`);
+    socket.unshift(head);
+    void servePortForward(socket, book, container.sandbox.id);
+    return true;
+  }
+  if (protocol !== "websocket") return false;
+  const has = (name: string): boolean => /^(1|true)$/.test(query.get(name) ?? "");
+  const serve = (client: WebSocket): Promise<void> => {
+    if (what === "attach") return serveAttach(client, container);
+    // kubectl since 1.31 speaks SPDY through it
+    if (what === "portForward") return servePortForward(createWebSocketStream(client), book, container.sandbox.id);
+    return serveExec(client, { world: world(), containers, id: container.id, command: query.getAll("command"), tty: has("tty") }, has("stdin"));
+  };
+  new WebSocketServer({ noServer: true }).handleUpgrade(request, socket, head, (client) => void serve(client.on("error", () => client.terminate())));
+  return true;
+}

@@ -1,0 +1,36 @@
+/**
+ * `kubectl port-forward` (kubelet pkg/cri/streaming/portforward): for each connection the client opens two streams of SPDY, first one for
+ * what goes wrong and then one for the bytes. A static pod has its host's network, so its port is the host's.
+ */
+import { connect } from "node:net";
+import type { Duplex } from "node:stream";
+import type { AddressBook } from "../../../ground/platform/address-book.ts";
+import { serveSpdy } from "./spdy.ts";
+
+export const PORT_FORWARD = "portforward.k8s.io";
+
+/** @param pod the id of its sandbox */
+export function servePortForward(carrier: Duplex, book: AddressBook, pod: string): Promise<void> {
+  const forFailures = new Map<string | undefined, Duplex>();
+  return serveSpdy(carrier, (stream, headers) => {
+    const request = headers.get("requestid");
+    if (headers.get("streamtype") === "error") return void forFailures.set(request, stream.resume());
+    const failures = forFailures.get(request);
+    forFailures.delete(request);
+    const port = Number(headers.get("port"));
+    if (!Number.isInteger(port) || port < 1 || port > 65_535) return void stream.destroy();
+    const socket = connect({ ...book.resolve({ host: "127.0.0.1", port }), allowHalfOpen: true, noDelay: true });
+    socket.on("error", ({ code }: NodeJS.ErrnoException) => {
+      const dial = `failed to connect to localhost:${port} inside namespace "${pod}", IPv4: dial tcp4 127.0.0.1:${port}: connect: connection refused`;
+      if (code === "ECONNREFUSED")
+        failures?.write(`error forwarding port ${port} to pod ${pod}, uid : failed to execute portforward in network namespace "host": ${dial}`);
+      stream.end();
+    });
+    stream.once("finish", () => failures?.end());
+    stream.once("close", () => {
+      socket.destroy();
+      failures?.end();
+    });
+    stream.pipe(socket).pipe(stream);
+  });
+}
