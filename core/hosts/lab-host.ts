@@ -1,11 +1,11 @@
 /** One host of a lab: its files, services and journal, the etcd process on it, and what is known of that member. */
-import { existsSync, mkdirSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
 import type { ProgramIo } from "../programs/program.ts";
 import { hostAddressBook } from "../programs/host-address-book.ts";
 import type { HostAddressBook } from "../ground/platform/address-book.ts";
 import type { Clock } from "../ground/platform/clock.ts";
-import { type ApiserverWord, PARTS_APART } from "../ground/probe/apiserver-channel.ts";
+import type { ApiserverWord } from "../ground/probe/apiserver-channel.ts";
 import type { HostAddresses, LabWord, MemberWord } from "../ground/probe/channel.ts";
 import { type EtcdFiles, type HostFiles, type ProcessRow, type ShellHost, type ShellWorld, UnitError } from "./shell/world.ts";
 import { actedVersion } from "./member/acted-version.ts";
@@ -14,36 +14,32 @@ import { type CertificateFiles, certificateFiles } from "./files/certificate-fil
 import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../lab/contract/state.ts";
 import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "./member/etcd-launch.ts";
 import { EtcdProxy, isProxy, proxyPort } from "./member/etcd-proxy.ts";
-import { EtcdService, toJournal } from "./member/etcd-service.ts";
+import { EtcdService } from "./member/etcd-service.ts";
 import { healthy } from "./member/health-probe.ts";
 import { accessOf, type ClientAccess, dialerOf } from "./host-access.ts";
 import { furnishHost, type HostPlan } from "./host-files.ts";
 import { HostScripts } from "./units/host-scripts.ts";
 import { HostTree } from "./files/host-tree.ts";
 import { impossibleFaults } from "./impossible-faults.ts";
-import { ELECTED_PORTS, type ElectedName, ElectedPart } from "./control-plane/elected-part.ts";
-import type { StartInContainer } from "./kubelet/container-runtime.ts";
 import { withHostsFile } from "./hosts-file.ts";
-import { KUBERNETES_VARIABLE } from "../ground/platform/kubernetes-versions.ts";
 import { KubeadmHost } from "./kubelet/kubeadm-host.ts";
-import { KUBELET_PORT } from "./kubelet/kubelet-server.ts";
 import { probeFrom } from "./kubelet/probe-call.ts";
 import { Journal } from "./units/journal.ts";
 import { peerUrlOf } from "./member/member-files.ts";
 import { HostApiservers } from "./apiserver/host-apiservers.ts";
 import { retireWatcherUnit } from "./apiserver/apiserver-unit.ts";
-import type { ApiserverService } from "./apiserver/apiserver-service.ts";
 import { reasonIn } from "./log-lines.ts";
 import type { SpawnMember } from "./member/member-process.ts";
 import { ServiceManager } from "./units/service-manager.ts";
-import { type RunningService, type ServiceEnd, type StartedAs } from "./units/service-runner.ts";
+import type { RunningService, ServiceEnd } from "./units/service-runner.ts";
 import { UnitFileError } from "./units/unit-file.ts";
 import { TlsError } from "../ground/tls/tls-info.ts";
 import { asUser, currentUser, ROOT } from "../ground/platform/rights/user.ts";
 import type { Owners } from "../ground/platform/rights/owners.ts";
 import { openOwners } from "./files/host-owners.ts";
-import { PretendedProcess } from "./kubelet/pretended-process.ts";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../ground/platform/etcd-versions.ts";
+import { CutLinks } from "./cut-links.ts";
+import { ProgramStarter } from "./program-starter.ts";
 import { HostParts } from "./control-plane/host-parts.ts";
 import type { PartName } from "../lab/contract/parts.ts";
 
@@ -79,18 +75,18 @@ export interface HostPki {
   kubernetes(tree: HostTree, host: HostAddress): void;
 }
 
-const PROGRAM_FILES = /\/(etcd|kube-apiserver|kubelet|containerd)$/;
-
 export class LabHostMachine implements ShellHost {
   readonly name: string;
   off = false;
   readonly address: string;
   readonly addressBook: HostAddressBook;
+  readonly cuts: CutLinks;
   readonly files: HostTree;
   readonly journal: Journal;
   readonly services: ServiceManager;
   private readonly scripts: HostScripts;
   readonly apiservers: HostApiservers;
+  private readonly starter: ProgramStarter;
   /** what the member writes: the journal, or its container's log */
   readonly memberLog: Journal;
   /** undefined on systemd's hosts */
@@ -123,7 +119,9 @@ export class LabHostMachine implements ShellHost {
     const root = join(folder, "hosts", own.host);
     mkdirSync(root, { recursive: true });
     this.files = new HostTree(root);
-    this.addressBook = withHostsFile(hostAddressBook(options.addresses), this.files);
+    const book = withHostsFile(hostAddressBook(options.addresses), this.files);
+    this.cuts = new CutLinks(book);
+    this.addressBook = { ...book, dialled: this.cuts.dialled };
     this.owners = openOwners(this.files, join(folder, "owners", `${own.host}.jsonl`));
     const isOld = retireWatcherUnit(this.files);
     furnishHost(this.files, options.plan);
@@ -134,11 +132,12 @@ export class LabHostMachine implements ShellHost {
     this.noCertificate = typeof this.certificates === "string" ? this.certificates : "";
     this.scripts = new HostScripts({ host: this, tree: this.files, clock, world: options.world });
     this.apiservers = new HostApiservers(clock, () => options.onChange());
+    this.starter = new ProgramStarter(this, { ...options, scripts: this.scripts, startEtcd: (...start) => this.startEtcd(...start) });
     this.services = new ServiceManager({
       tree: this.files,
       journal: this.journal,
       clock,
-      startProgram: (command, environment, cwd, log, how) => this.startProgram(command, environment, cwd, log, how),
+      startProgram: (...start) => this.starter.forUnit(...start),
       hostName: own.host,
       onChange: () => options.onChange(),
     });
@@ -290,38 +289,15 @@ export class LabHostMachine implements ShellHost {
     const env: Record<string, string> = {};
     for (const [name, value] of Object.entries(io.env)) if ((name.startsWith("ETCD_") || name === VERSION_VARIABLE) && value !== undefined) env[name] = value;
     const user = currentUser();
-    return this.inForeground("etcd", io, (onOutput) => this.startEtcd(["etcd", ...io.argv], env, io.cwd, onOutput, this.files, user));
+    return this.starter.inForeground("etcd", io, (onOutput) => this.startEtcd(["etcd", ...io.argv], env, io.cwd, onOutput, this.files, user));
   }
 
   runApiserver(io: ProgramIo): Promise<number> {
-    return this.inForeground("kube-apiserver", io, (onOutput) => this.startApiserver(["kube-apiserver", ...io.argv], {}, io.cwd, onOutput));
+    return this.starter.inForeground("kube-apiserver", io, (onOutput) => this.starter.apiserver(["kube-apiserver", ...io.argv], {}, io.cwd, onOutput));
   }
 
   notifyReady({ env }: ProgramIo, ports?: readonly number[]): void {
     asUser(ROOT, () => this.scripts.notify(Number(env["SYSTEMD_EXEC_PID"]), ports));
-  }
-
-  private async inForeground(
-    program: string,
-    io: ProgramIo,
-    start: (onOutput: (data: Buffer, stream: "out" | "err") => void) => RunningService,
-  ): Promise<number> {
-    const running = asUser(ROOT, () => start((data, stream) => (stream === "out" ? io.stdout : io.stderr).write(this.files.shownText(data.toString("utf8")))));
-    void running.ready.then(() => this.notifyReady(io));
-    const onAbort = (): void => {
-      const reason: unknown = io.signal.reason;
-      if (reason === "SIGINT" || reason === "SIGKILL") running.signal(reason);
-      running.stop(5000);
-    };
-    if (io.signal.aborted) onAbort();
-    else io.signal.addEventListener("abort", onAbort, { once: true });
-    const unlisten = io.job?.onStop((stopped) => this.signal(running.pid ?? 0, stopped ? "SIGSTOP" : "SIGCONT"));
-    const end = await running.ended;
-    unlisten?.();
-    io.signal.removeEventListener("abort", onAbort);
-    if (end.failure !== "") io.stderr.write(`bash: ${program}: ${end.failure}\n`);
-    if (end.signal !== null) return end.signal === "SIGKILL" ? 137 : 143;
-    return end.code ?? 1;
   }
 
   /** Starts what is enabled, without waiting for it. */
@@ -417,7 +393,7 @@ export class LabHostMachine implements ShellHost {
       tree: this.files,
       addressBook: this.addressBook,
       clock: this.options.clock,
-      startProgram: (...start) => this.startInContainer(...start),
+      startProgram: (...start) => this.starter.inContainer(...start),
       onLine: (container, text) => {
         if (container === "etcd") this.memberLog.add("etcd.service", this.etcd?.pid ?? 0, text);
         else if (this.parts.hear(container, text)) this.options.onChange();
@@ -432,26 +408,6 @@ export class LabHostMachine implements ShellHost {
     });
   }
 
-  private startInContainer(...[command, environment, cwd, tree, onOutput]: Parameters<StartInContainer>): RunningService {
-    const name = command[0]!.split("/").at(-1)!;
-    if (name === "etcd") return this.startEtcd(command, environment, cwd, onOutput, tree);
-    if (name === "kube-apiserver" || this.kubernetesOwn(name) !== undefined) return this.startApiserver(command, environment, cwd, onOutput, tree);
-    const { name: host, addressBook: book } = this;
-    const part = { name: name as ElectedName, args: command.slice(1), version: environment[KUBERNETES_VARIABLE]!, host, tree, book, clock: this.options.clock };
-    return this.scripts.run(
-      command,
-      [ELECTED_PORTS[part.name]],
-      (pid) => new ElectedPart({ ...part, pid, write: (line) => onOutput(Buffer.from(`${line}\n`), "err") }),
-    );
-  }
-
-  /** Where the lab has been given Kubernetes' own API server: that, or the program of this name that lies beside it. */
-  private kubernetesOwn(name: string): string | undefined {
-    const given = this.options.kubeApiserverProgram;
-    if (given === undefined || name === "kube-apiserver") return given;
-    return [join(dirname(given), name)].find((path) => existsSync(path));
-  }
-
   private unitSettings(): ReadonlyMap<string, string> {
     if (this.kubeadm !== undefined) return this.kubeadm.memberSettings();
     if (!this.services.has("etcd.service")) return new Map();
@@ -463,57 +419,6 @@ export class LabHostMachine implements ShellHost {
       if (error instanceof UnitFileError) return new Map();
       throw error;
     }
-  }
-
-  private startProgram(
-    command: readonly string[],
-    environment: Readonly<Record<string, string>>,
-    cwd: string,
-    log: (text: string) => void,
-    how: StartedAs,
-  ): RunningService | undefined {
-    const path = command[0] ?? "";
-    // the programs of /usr/bin are part of every host; elsewhere they are files, which may be gone
-    if (path.startsWith("/") && !path.startsWith("/usr/bin/") && PROGRAM_FILES.test(path) && !existsSync(this.files.real(path))) return undefined;
-    switch (path.split("/").at(-1)) {
-      case "etcd":
-        return this.startEtcd(command, environment, cwd, toJournal(log), this.files, how.user);
-      case "kube-apiserver":
-        return this.startApiserver(command, environment, cwd, toJournal(log));
-      case "containerd":
-        // containers outlive it, as they outlive the real one
-        return this.kubeadm && this.scripts.run(command, [], (pid) => new PretendedProcess(pid));
-      case "kubelet":
-        if (this.kubeadm === undefined) return undefined;
-        return this.scripts.run(command, [KUBELET_PORT], (pid) => this.kubeadm!.startKubelet(command, pid, log));
-      default:
-        return this.scripts.start(command, environment, cwd, log, how);
-    }
-  }
-
-  /** @param tree what the process sees: the host's files, or those of a container */
-  startApiserver(
-    command: readonly string[],
-    environment: Readonly<Record<string, string>>,
-    cwd: string,
-    onOutput: (data: Buffer, stream: "out" | "err") => void,
-    tree: HostFiles = this.files,
-  ): ApiserverService {
-    const { etcdProgram, kubeApiserverProgram, addresses, spawnMember, onApiserverWord: onWord } = this.options;
-    const program = this.kubernetesOwn(command[0]!.split("/").at(-1)!) ?? join(dirname(etcdProgram), "kube-apiserver");
-    return this.apiservers.start(command, {
-      program,
-      // a kubelet's host has the other parts as pods
-      environment: { ...environment, ...(this.kubeadm !== undefined && { [PARTS_APART]: "1" }) },
-      cwd,
-      tree,
-      addresses,
-      book: this.addressBook,
-      isOurs: kubeApiserverProgram === undefined,
-      spawnMember,
-      onWord,
-      onOutput,
-    });
   }
 
   private startEtcd(

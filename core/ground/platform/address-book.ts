@@ -12,6 +12,13 @@ export interface Address {
 export interface AddressBook {
   /** Where to dial for what is written as `address`. Port 0 asks for the address of a name, as its host knows it. */
   resolve(address: Address): Address;
+  /** A part of Kubernetes tells of a connection that it has made: a cut link to that host ends it, now or later. Absent where nothing is cut. */
+  dialled?(connection: Connection, address: Address): void;
+}
+
+export interface Connection {
+  destroy(error: Error): unknown;
+  once(event: "close", listener: () => void): unknown;
 }
 
 /** What a program asks that listens, too. */

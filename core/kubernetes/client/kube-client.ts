@@ -109,8 +109,9 @@ export class KubeClient {
     const { hostname, host, port } = new URL(server);
     const payload = body === undefined ? undefined : Buffer.from(JSON.stringify(body));
     const bearer = as?.token ?? token;
+    const address = { host: hostname, port: Number(port || 443) };
     const sent = request({
-      ...this.book.resolve({ host: hostname, port: Number(port || 443) }),
+      ...this.book.resolve(address),
       method,
       path,
       timeout,
@@ -126,6 +127,7 @@ export class KubeClient {
       ...(ca === undefined ? { rejectUnauthorized: false } : { ca }),
       ...(as === undefined && cert !== undefined ? { cert, key, agent: this.agents.own } : { agent: this.agents.plain }),
     });
+    sent.on("socket", (socket) => this.book.dialled?.(socket, address));
     sent.on("timeout", () => sent.destroy(Object.assign(new Error("timed out"), { code: "REQUEST_TIMEOUT" })));
     const answer = new Promise<IncomingMessage>((resolve, reject) => sent.on("response", resolve).on("error", reject));
     sent.end(payload);

@@ -97,6 +97,11 @@ export class FaultBoard {
     return { cut, mended };
   }
 
+  /** With a cut in either direction no connection stands. */
+  isCut(a: string, b: string): boolean {
+    return this.faults.has(`cut:${a}>${b}`) || this.faults.has(`cut:${b}>${a}`);
+  }
+
   /** Takes up a fault that was made elsewhere: on a host's files. */
   keep(fault: ActiveFault): ActiveFault {
     this.faults.set(fault.id, fault);

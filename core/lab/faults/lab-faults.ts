@@ -241,6 +241,7 @@ export class LabFaults implements FaultDesk {
         .map((host) => host.name),
     );
     for (const host of this.parts.hosts()) {
+      host.cuts.set(this.parts.hosts().flatMap(({ name, address }) => (this.board.isCut(host.name, name) ? [address] : [])));
       host.send({ type: "faults", faults: this.board.membersFaults(host.name, ids, deaf) });
       host.send({ type: "watch", level: this.parts.feed.watched ? "on" : "off" });
     }

@@ -3,8 +3,14 @@ import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
 import { connect as connectTls } from "node:tls";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
+import type { Address, AddressBook } from "../../ground/platform/address-book.ts";
 import type { Proxy, Server } from "./configuration.ts";
+
+export function dial(book: AddressBook, address: Address): Socket {
+  const socket = connect(book.resolve(address)).on("error", () => undefined);
+  book.dialled?.(socket, address);
+  return socket;
+}
 
 export class Backend {
   readonly down = new Set<Server>();
@@ -48,7 +54,7 @@ export class Backend {
 
   private async examine({ host, check }: Server, signal: AbortSignal): Promise<readonly [passed: boolean, reason: string]> {
     const { path, status, checksByTls } = this.proxy;
-    const plain = connect(this.book.resolve({ host, port: check!.port })).on("error", () => undefined);
+    const plain = dial(this.book, { host, port: check!.port });
     let socket: Socket = plain;
     let layer = 4;
     try {
@@ -66,10 +72,11 @@ export class Backend {
       if (Number.isNaN(code)) return [false, "Layer7 invalid response"];
       const passed = status === undefined ? code < 400 : code === status;
       return [passed, `Layer7 ${passed ? "check passed" : "wrong status"}, code: ${code}`];
-    } catch {
+    } catch (error) {
+      const problem = (error as NodeJS.ErrnoException).code === "EHOSTUNREACH" ? "No route to host" : "Connection refused";
       return [
         false,
-        signal.aborted ? `Layer${layer} timeout` : layer === 4 ? 'Layer4 connection problem, info: "Connection refused"' : `Layer${layer} invalid response`,
+        signal.aborted ? `Layer${layer} timeout` : layer === 4 ? `Layer4 connection problem, info: "${problem}"` : `Layer${layer} invalid response`,
       ];
     } finally {
       socket.destroy();

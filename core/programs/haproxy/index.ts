@@ -1,9 +1,9 @@
 /** haproxy, as much of it as stands before API servers: it passes TCP connections on to the servers that are up. */
 import { once } from "node:events";
-import { connect, createServer, type Server, type Socket } from "node:net";
+import { createServer, type Server, type Socket } from "node:net";
 import { existsSync, readFileSync } from "../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../program.ts";
-import { Backend } from "./backend.ts";
+import { Backend, dial } from "./backend.ts";
 import { type Proxy, readConfiguration } from "./configuration.ts";
 
 const TLS_HANDSHAKE = 0x16;
@@ -43,7 +43,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
     for (const proxy of proxies) {
       for (const { host, port } of proxy.binds) {
         const listener = createServer(
-          (client) => void serve(kept(client), proxy, backends, (place) => kept(connect(io.addressBook.resolve(place)))).catch(() => client.destroy()),
+          (client) => void serve(kept(client), proxy, backends, (place) => kept(dial(io.addressBook, place))).catch(() => client.destroy()),
         );
         listeners.push(listener);
         try {
@@ -70,7 +70,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
   }
 }
 
-async function serve(client: Socket, proxy: Proxy, backends: readonly Backend[], dial: (place: { host: string; port: number }) => Socket): Promise<unknown> {
+async function serve(client: Socket, proxy: Proxy, backends: readonly Backend[], open: (place: { host: string; port: number }) => Socket): Promise<unknown> {
   const backend = backends.find((one) => one.proxy.name === (proxy.backend ?? proxy.name));
   // Debian's defaults say http, and who forgets `mode tcp` has TLS read as that
   if (proxy.mode === "http" || backend?.proxy.mode === "http") {
@@ -81,7 +81,7 @@ async function serve(client: Socket, proxy: Proxy, backends: readonly Backend[],
     client.pause().unshift(first);
   }
   for (const server of backend?.next() ?? []) {
-    const upstream = dial(server);
+    const upstream = open(server);
     if (!(await once(upstream, "connect").catch(() => false))) continue;
     if (client.destroyed) return upstream.destroy();
     client.setTimeout(backend!.proxy.idleMs || proxy.idleMs, () => client.destroy());

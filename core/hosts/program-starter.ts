@@ -1,0 +1,150 @@
+/** What runs when a unit, a container or a shell of a host names a program: a process of the machine, or a part of the lab's own. */
+import { existsSync } from "node:fs";
+import { dirname, join } from "node:path";
+import type { Clock } from "../ground/platform/clock.ts";
+import { KUBERNETES_VARIABLE } from "../ground/platform/kubernetes-versions.ts";
+import { asUser, ROOT } from "../ground/platform/rights/user.ts";
+import { type ApiserverWord, PARTS_APART } from "../ground/probe/apiserver-channel.ts";
+import type { HostAddresses } from "../ground/probe/channel.ts";
+import type { ProgramIo } from "../programs/program.ts";
+import type { ApiserverService } from "./apiserver/apiserver-service.ts";
+import type { HostApiservers } from "./apiserver/host-apiservers.ts";
+import { ELECTED_PORTS, type ElectedName, ElectedPart } from "./control-plane/elected-part.ts";
+import type { HostTree } from "./files/host-tree.ts";
+import type { StartInContainer } from "./kubelet/container-runtime.ts";
+import type { KubeadmHost } from "./kubelet/kubeadm-host.ts";
+import { KUBELET_PORT } from "./kubelet/kubelet-server.ts";
+import { PretendedProcess } from "./kubelet/pretended-process.ts";
+import { toJournal } from "./member/etcd-service.ts";
+import type { SpawnMember } from "./member/member-process.ts";
+import type { HostFiles, ShellHost } from "./shell/world.ts";
+import type { HostScripts } from "./units/host-scripts.ts";
+import type { RunningService, StartedAs } from "./units/service-runner.ts";
+
+interface StartingHost extends Pick<Required<ShellHost>, "name" | "addressBook" | "signal" | "notifyReady"> {
+  readonly files: HostTree;
+  readonly apiservers: HostApiservers;
+  readonly kubeadm: KubeadmHost | undefined;
+}
+
+interface StarterOptions {
+  readonly scripts: HostScripts;
+  readonly addresses: HostAddresses;
+  readonly clock: Clock;
+  readonly etcdProgram: string;
+  readonly kubeApiserverProgram: string | undefined;
+  readonly spawnMember: SpawnMember;
+  readonly onApiserverWord: (word: ApiserverWord) => void;
+  /** the host's own: it is the one that knows its member */
+  readonly startEtcd: (
+    command: readonly string[],
+    environment: Readonly<Record<string, string>>,
+    cwd: string,
+    onOutput: (data: Buffer, stream: "out" | "err") => void,
+    tree: HostFiles,
+    user?: StartedAs["user"],
+  ) => RunningService;
+}
+
+const PROGRAM_FILES = /\/(etcd|kube-apiserver|kubelet|containerd)$/;
+
+export class ProgramStarter {
+  constructor(
+    private readonly host: StartingHost,
+    private readonly options: StarterOptions,
+  ) {}
+
+  /** @returns undefined: there is no such program */
+  forUnit(
+    command: readonly string[],
+    environment: Readonly<Record<string, string>>,
+    cwd: string,
+    log: (text: string) => void,
+    how: StartedAs,
+  ): RunningService | undefined {
+    const path = command[0] ?? "";
+    // the programs of /usr/bin are part of every host; elsewhere they are files, which may be gone
+    if (path.startsWith("/") && !path.startsWith("/usr/bin/") && PROGRAM_FILES.test(path) && !existsSync(this.host.files.real(path))) return undefined;
+    switch (path.split("/").at(-1)) {
+      case "etcd":
+        return this.options.startEtcd(command, environment, cwd, toJournal(log), this.host.files, how.user);
+      case "kube-apiserver":
+        return this.apiserver(command, environment, cwd, toJournal(log));
+      case "containerd":
+        // containers outlive it, as they outlive the real one
+        return this.host.kubeadm && this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
+      case "kubelet":
+        if (this.host.kubeadm === undefined) return undefined;
+        return this.options.scripts.run(command, [KUBELET_PORT], (pid) => this.host.kubeadm!.startKubelet(command, pid, log));
+      default:
+        return this.options.scripts.start(command, environment, cwd, log, how);
+    }
+  }
+
+  /** @param tree what the process sees: the host's files, or those of a container */
+  apiserver(
+    command: readonly string[],
+    environment: Readonly<Record<string, string>>,
+    cwd: string,
+    onOutput: (data: Buffer, stream: "out" | "err") => void,
+    tree: HostFiles = this.host.files,
+  ): ApiserverService {
+    const { etcdProgram, kubeApiserverProgram, addresses, spawnMember, onApiserverWord: onWord } = this.options;
+    const program = this.kubernetesOwn(command[0]!.split("/").at(-1)!) ?? join(dirname(etcdProgram), "kube-apiserver");
+    return this.host.apiservers.start(command, {
+      program,
+      // a kubelet's host has the other parts as pods
+      environment: { ...environment, ...(this.host.kubeadm !== undefined && { [PARTS_APART]: "1" }) },
+      cwd,
+      tree,
+      addresses,
+      book: this.host.addressBook,
+      isOurs: kubeApiserverProgram === undefined,
+      spawnMember,
+      onWord,
+      onOutput,
+    });
+  }
+
+  inContainer(...[command, environment, cwd, tree, onOutput]: Parameters<StartInContainer>): RunningService {
+    const name = command[0]!.split("/").at(-1)!;
+    if (name === "etcd") return this.options.startEtcd(command, environment, cwd, onOutput, tree);
+    if (name === "kube-apiserver" || this.kubernetesOwn(name) !== undefined) return this.apiserver(command, environment, cwd, onOutput, tree);
+    const { name: host, addressBook: book } = this.host;
+    const part = { name: name as ElectedName, args: command.slice(1), version: environment[KUBERNETES_VARIABLE]!, host, tree, book, clock: this.options.clock };
+    return this.options.scripts.run(
+      command,
+      [ELECTED_PORTS[part.name]],
+      (pid) => new ElectedPart({ ...part, pid, write: (line) => onOutput(Buffer.from(`${line}\n`), "err") }),
+    );
+  }
+
+  /** Where the lab has been given Kubernetes' own API server: that, or the program of this name that lies beside it. */
+  private kubernetesOwn(name: string): string | undefined {
+    const given = this.options.kubeApiserverProgram;
+    if (given === undefined || name === "kube-apiserver") return given;
+    return [join(dirname(given), name)].find((path) => existsSync(path));
+  }
+
+  /** As a program of a shell. @returns its exit code */
+  async inForeground(program: string, io: ProgramIo, start: (onOutput: (data: Buffer, stream: "out" | "err") => void) => RunningService): Promise<number> {
+    const running = asUser(ROOT, () =>
+      start((data, stream) => (stream === "out" ? io.stdout : io.stderr).write(this.host.files.shownText(data.toString("utf8")))),
+    );
+    void running.ready.then(() => this.host.notifyReady(io));
+    const onAbort = (): void => {
+      const reason: unknown = io.signal.reason;
+      if (reason === "SIGINT" || reason === "SIGKILL") running.signal(reason);
+      running.stop(5000);
+    };
+    if (io.signal.aborted) onAbort();
+    else io.signal.addEventListener("abort", onAbort, { once: true });
+    const unlisten = io.job?.onStop((stopped) => this.host.signal(running.pid ?? 0, stopped ? "SIGSTOP" : "SIGCONT"));
+    const end = await running.ended;
+    unlisten?.();
+    io.signal.removeEventListener("abort", onAbort);
+    if (end.failure !== "") io.stderr.write(`bash: ${program}: ${end.failure}\n`);
+    if (end.signal !== null) return end.signal === "SIGKILL" ? 137 : 143;
+    return end.code ?? 1;
+  }
+}
