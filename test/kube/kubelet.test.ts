@@ -1,13 +1,14 @@
-/** The kubelet of a kubeadm host, reached by a real kubectl from outside: logs of static pods, and commands in them. */
-import { execFile } from "node:child_process";
+/** The kubelet of a kubeadm host, reached by a real kubectl, from outside and typed on the host: logs of static pods, and streams to them. */
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { isAbsolute, join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
+import { withInstalledPrograms } from "../../core/hosts/shell/programs.ts";
 import { runScript } from "../../core/hosts/shell/script-runner.ts";
 import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
 import { realKubectls } from "./real-kubectl.ts";
@@ -15,10 +16,10 @@ import { realKubectls } from "./real-kubectl.ts";
 const etcdProgram = process.env["OUR_ETCD"] ?? resolve("dist/bin/etcd");
 const WAIT = { timeout: 120_000, interval: 300 };
 
-const kubectl = realKubectls.find(({ minor }) => minor >= 30);
+const kubectl = realKubectls.find(({ minor }) => minor >= 31);
 
 describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
-  "a kubeadm host's kubelet, by kubectl of 1.30 or newer (apt-get install kubernetes-client; npm run build)",
+  "a kubeadm host's kubelet, by kubectl of 1.31 or newer (apt-get install kubernetes-client; npm run build)",
   { timeout: 240_000 },
   () => {
     const folder = mkdtempSync(join(tmpdir(), "quorum-lab-kubelet-"));
@@ -33,6 +34,12 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       return (await answer).stdout;
     };
 
+    const said = async (line: string): Promise<string> => {
+      const terminal = new CapturingTerminal();
+      await runScript(line, { world: lab.world, host: lab.world.host("m1")!, terminal }, AbortSignal.timeout(120_000));
+      return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
+    };
+
     beforeAll(async () => {
       const shape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.6", flags: "3.6", flavour: "kubeadm", kubernetes: true } as const;
       lab = await createLab({
@@ -44,7 +51,10 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
         clock: nodeClock,
         spawnMember: spawnNodeMember,
         etcdProgram,
-        programs: labPrograms,
+        programs: withInstalledPrograms({
+          env: { ...process.env, QUORUM_LAB_KUBECTL: isAbsolute(kubectl!.program) ? kubectl!.program : "" },
+          platform: process.platform,
+        }),
       });
       lab.start();
     }, 240_000);
@@ -82,12 +92,68 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       await expect(run("exec", "etcd-m1", "--", "vi")).rejects.toThrow('exec: "vi": executable file not found in $PATH');
     });
 
+    it.each(["true", "false"])("forwards a port, and says where nobody listens; through a WebSocket: %s", async (websockets) => {
+      const config = lab.machine("m1").files.real("/etc/kubernetes/admin.conf");
+      const words = ["--kubeconfig", config, "-n", "kube-system", "port-forward", "--address=127.0.0.1", "etcd-m1", ":2381", ":12379"];
+      const child = spawn(kubectl!.program, words, { env: { ...process.env, HOME: folder, KUBECTL_PORT_FORWARD_WEBSOCKETS: websockets } });
+      const ended = once(child, "close");
+      onTestFinished(() => void child.kill());
+      let output = "";
+      for (const stream of [child.stdout, child.stderr]) stream.on("data", (data: Buffer) => (output += data.toString()));
+      await expect.poll(() => output, WAIT).toContain("-> 12379");
+      const [metrics, nobody] = [...output.matchAll(/Forwarding from (\S+)/g)].map(([, address]) => `http://${address}`);
+      const pages = await Promise.all(["health", "metrics", "health"].map(async (page) => (await fetch(`${metrics}/${page}`)).text()));
+      expect(pages).toEqual([expect.stringContaining('"health":"true"'), expect.stringContaining("\netcd_server_has_leader 1\n"), pages[0]]);
+      await expect(fetch(nobody!)).rejects.toThrow("fetch failed");
+      await ended;
+      expect(output).toContain("dial tcp4 127.0.0.1:12379: connect: connection refused");
+    });
+
+    it("shows its own pages through the node's proxy", async () => {
+      expect(await run("get", "--raw", "/api/v1/nodes/m1/proxy/healthz")).toBe("ok");
+      expect(JSON.parse(await run("get", "--raw", "/api/v1/nodes/m1/proxy/configz"))).toMatchObject({
+        kubeletconfig: { staticPodPath: "/etc/kubernetes/manifests" },
+      });
+      await expect(run("--as", "jane", "get", "--raw", "/api/v1/nodes/m1/proxy/configz")).rejects.toThrow('cannot get resource "nodes/proxy"');
+    });
+
+    it("is the host's kubectl, with the host's kubeconfig, files and streams", async () => {
+      const typed = await said(`
+        set -e; mkdir -p /srv/base /srv/over; cd /srv
+        kubectl version --client | grep -c Kustomize
+        kubectl create configmap a --from-file /etc/hostname --dry-run=client -o yaml | tee base/a.yaml | kubectl apply -f -
+        echo 'resources: [a.yaml]' > base/kustomization.yaml
+        echo '{resources: [../base], namePrefix: over-}' > over/kustomization.yaml
+        kubectl apply -k over; kubectl kustomize /srv/over | grep name:
+        printf 'a\\nover-a\\n' | while read name; do kubectl get configmap $name -o jsonpath={.data.hostname}; done
+        kubectl apply -f absent.yaml 2>&1 || echo $?
+        kubectl -s https://localhost:12379 get pods 2>&1 | tail -1`);
+      expect(typed.trim().split("\n")).toEqual([
+        "1",
+        "configmap/a created",
+        "configmap/over-a created",
+        "  hostname: |",
+        "  name: over-a",
+        "m1",
+        "m1",
+        'error: the path "absent.yaml" does not exist',
+        "1",
+        "The connection to the server localhost:12379 was refused - did you specify the right host or port?",
+      ]);
+    });
+
+    it("listens on the host's own address when it forwards there, and attaches", async () => {
+      const typed = await said(`
+        kubectl -n kube-system port-forward --address 0.0.0.0 etcd-m1 12379:2381 > forwarded &
+        until curl -sf localhost:12379/health; do sleep 0.2; done; kill $!; echo; head -1 forwarded
+        kubectl -n kube-system attach etcd-m1 2> attached &
+        P=/etc/kubernetes/pki/etcd
+        until grep -o 'starting defragment' attached; do etcdctl --cacert $P/ca.crt --cert $P/server.crt --key $P/server.key defrag > /dev/null; sleep 0.3; done; kill $!`);
+      const { host, port } = lab.machine("m1").addressBook.listenAt({ host: "localhost", port: 12_379 });
+      expect(typed).toContain(`{"health":"true","reason":""}\nForwarding from ${host}:${port} -> 2381\nstarting defragment\n`);
+    });
+
     it("has a kubeadm that knows what there is to upgrade to, and comes back with its pods when its host was switched off", async () => {
-      const said = async (line: string): Promise<string> => {
-        const terminal = new CapturingTerminal();
-        await runScript(line, { world: lab.world, host: lab.world.host("m1")!, terminal }, new AbortController().signal);
-        return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
-      };
       expect(await said("kubeadm upgrade plan")).toMatch(/\nAwesome, you're up-to-date! Enjoy!\n$/);
       expect(await said("kubeadm init")).toMatch(/ERROR FileAvailable--etc-kubernetes-manifests-etcd.yaml/);
       await lab.faults.powerOff("m1");

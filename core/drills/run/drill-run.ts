@@ -24,6 +24,7 @@ import { type CheckOutcome, score } from "./score.ts";
 import { Watchman } from "./watchman.ts";
 import { Writer } from "./writer.ts";
 import { PLAIN_SHAPE, usualEtcd } from "../../lab/contract/labs.ts";
+import { withOwnKubectl } from "../../hosts/shell/programs.ts";
 
 export interface DrillRunOptions {
   readonly library: DrillLibrary;
@@ -217,8 +218,8 @@ export class DrillRun {
   }
 
   /** Runs a solution's script as a person would type it. @returns the last exit code */
-  async solve(script: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number> {
-    return runScript(script, { world: this.lab.world, host: this.lab.world.host(this.drill.host)!, terminal }, signal);
+  async solve(script: string, terminal: ShellTerminal, signal: AbortSignal, world = this.lab.world): Promise<number> {
+    return runScript(script, { world, host: world.host(this.drill.host)!, terminal }, signal);
   }
 
   /** Ends the drill: waits a little for what is still coming up, then looks for the last time. */
@@ -322,7 +323,7 @@ export class DrillRun {
     const onAbort = (): void => stop.abort("SIGINT");
     signal.addEventListener("abort", onAbort, { once: true });
     try {
-      const code = await this.solve(`set -e\n${text}`, terminal, stop.signal);
+      const code = await this.solve(`set -e\n${text}`, terminal, stop.signal, withOwnKubectl(this.lab.world));
       if (code !== 0)
         throw new DrillSetupError(this.drill.name, `${name} ended with ${code}\n${terminal.stdout.toString()}${terminal.stderr.toString()}`.trimEnd());
     } finally {

@@ -14,6 +14,7 @@ import type { ChaosState, CommandResult, Eyes, FolderEntry, MemberRow, MemberSta
 import type { DangerName } from "../format/drill.ts";
 import type { Ledger } from "./ledger.ts";
 import { clientOf } from "./host-client.ts";
+import { withOwnKubectl } from "../../hosts/shell/programs.ts";
 
 const ASK_MS = 2500;
 /** kubectl of a check keeps to itself: what a learner follows through the control plane is his own. */
@@ -185,7 +186,7 @@ export class LabEyes implements Eyes {
 
   async run(host: string, line: string): Promise<CommandResult> {
     const terminal = new CapturingTerminal();
-    const { world } = this.options.lab;
+    const world = withOwnKubectl(this.options.lab.world);
     const session = new ShellSession({ world, host: world.host(host)!, terminal, interactive: false, inner: true });
     const stop = new AbortController();
     const timer = setTimeout(() => stop.abort("SIGTERM"), COMMAND_MS);

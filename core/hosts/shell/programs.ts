@@ -1,5 +1,7 @@
 /** The programs that run inside a lab's shell. Loaded when first used: a shell that never calls them starts without them. */
 import type { Program } from "../../programs/program.ts";
+import type { Search } from "../../programs/kubectl/installed/find.ts";
+import type { ShellWorld } from "./world.ts";
 
 export const labPrograms: Readonly<Record<string, Program>> = {
   etcdctl: async (io) => (await import("../../programs/etcdctl/index.ts")).etcdctl(io),
@@ -13,3 +15,15 @@ export const labPrograms: Readonly<Record<string, Program>> = {
   kubeadm: async (io) => (await import("../../programs/kubeadm/index.ts")).kubeadm(io),
   kubectl: async (io) => (await import("../../programs/kubectl/index.ts")).kubectl(io),
 };
+
+/** For labs in which people type: their kubectl is the machine's, where it has one. */
+export function withInstalledPrograms(search: Search = process): Readonly<Record<string, Program>> {
+  let kubectl: Promise<Program> | undefined;
+  const load = async (): Promise<Program> => (await import("../../programs/kubectl/installed/index.ts")).installedKubectl(search);
+  return { ...labPrograms, kubectl: async (io) => (await (kubectl ??= load()))(io) };
+}
+
+/** For scripts that set a drill up or mark it: they do the same on every machine. */
+export function withOwnKubectl(world: ShellWorld): ShellWorld {
+  return { ...world, programs: { ...world.programs, kubectl: labPrograms["kubectl"]! } };
+}

@@ -18,6 +18,8 @@ export interface KubectlCommand {
   readonly flags?: readonly FlagDefinition[];
   readonly required?: readonly string[];
   readonly commands?: readonly KubectlCommand[];
+  /** what it answers to any words */
+  readonly refusal?: KubectlError;
   /** resolves with the exit code, nothing for 0 */
   run?(session: Session): Promise<number | undefined>;
 }
@@ -40,7 +42,7 @@ export const flag = {
   duration: (name: string, fallback: string, usage: string): FlagDefinition => ({ name, kind: "duration", default: fallback, usage }),
 };
 
-const GLOBAL: readonly FlagDefinition[] = [
+export const GLOBAL: readonly FlagDefinition[] = [
   string("as", "user to act as"),
   flag.strings("as-group", "group to act as"),
   string("as-uid", "uid to act as"),
@@ -169,6 +171,7 @@ export async function runKubectl(root: KubectlCommand, io: ProgramIo): Promise<n
     io.stderr.write(`${failureText(error)}\n`);
     return error instanceof KubectlError ? error.exitCode : 1;
   };
+  if (command.refusal !== undefined) return fail(command.refusal);
   try {
     const { help } = flags.parse(rest);
     if (help) {

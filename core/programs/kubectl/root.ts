@@ -1,6 +1,7 @@
 /** All commands of our kubectl. */
 import type { KubectlCommand } from "./command.ts";
 import { aboutCommands } from "./verbs/about.ts";
+import { absentCommands } from "./verbs/absent.ts";
 import { apply } from "./verbs/apply.ts";
 import { changeCommands } from "./verbs/change.ts";
 import { create } from "./verbs/create.ts";
@@ -36,5 +37,6 @@ export const root: KubectlCommand = {
     ...metadataCommands,
     ...aboutCommands,
     ...containerCommands,
+    ...absentCommands,
   ],
 };

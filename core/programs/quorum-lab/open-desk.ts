@@ -1,7 +1,7 @@
 /** This user's labs and drills, for whatever shows them: a browser, or the desktop app. */
 import { createLab, type Lab, LabDesk, type MakeDrillsHost, type PublishedPort, type SpawnMember } from "../../lab/index.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { labPrograms } from "../../hosts/shell/programs.ts";
+import { withInstalledPrograms } from "../../hosts/shell/programs.ts";
 import type { ServeArguments } from "./arguments.ts";
 import { defaultLabFolder, drillsRecord, otherApiserver } from "./folders.ts";
 import { openCatalogue } from "./run-lab.ts";
@@ -22,7 +22,7 @@ export async function openDesk(
   { etcdProgram, drillsFolder, spawnMember }: DeskParts,
 ): Promise<LabDesk> {
   const catalogue = openCatalogue(args.library, version);
-  const every = { version, clock: nodeClock, spawnMember, etcdProgram, programs: labPrograms };
+  const every = { version, clock: nodeClock, spawnMember, etcdProgram, programs: withInstalledPrograms() };
   const first = args.lab === undefined ? defaultLabFolder() : labFolder(args.lab, catalogue);
   // what the user has said of one lab is not said of the next
   const publishedOf = (folder: string): readonly PublishedPort[] => (folder === first ? args.published : []);

@@ -24,7 +24,7 @@ import {
 } from "../../drills/index.ts";
 import { spawnNodeMember } from "../../lab/index.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { labPrograms } from "../../hosts/shell/programs.ts";
+import { withInstalledPrograms } from "../../hosts/shell/programs.ts";
 import { CapturingTerminal, type ShellTerminal } from "../../hosts/shell/terminal.ts";
 import { TerminalSession } from "../../hosts/shell/terminal-session.ts";
 import type { DrillArguments } from "./arguments.ts";
@@ -163,7 +163,7 @@ export async function withDrill<T>(
   let drill: DrillRun | undefined;
   try {
     drill = await DrillRun.prepare(
-      { ...which, folder, clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram(), programs: labPrograms },
+      { ...which, folder, clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram(), programs: withInstalledPrograms() },
       signal,
     );
     return await use(drill);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createLab, spawnNodeMember } from "../../lab/index.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { labPrograms } from "../../hosts/shell/programs.ts";
+import { withInstalledPrograms } from "../../hosts/shell/programs.ts";
 import { runScript } from "../../hosts/shell/script-runner.ts";
 import { type ShArguments, UsageError } from "./arguments.ts";
 import { etcdProgram, otherApiserver } from "./folders.ts";
@@ -32,7 +32,7 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       spawnMember: spawnNodeMember,
       etcdProgram: etcdProgram(),
       ...otherApiserver(),
-      programs: labPrograms,
+      programs: withInstalledPrograms(),
     });
     try {
       const host = lab.world.host(args.host);
