@@ -29,6 +29,11 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("ls -A /etc/kubernetes/manifests")).toBe("");
   });
 
+  it("warns of swap, as long as it is on", async () => {
+    const said = await typed("swapon /swap.img; kubeadm init phase preflight 2>&1; swapoff -a; kubeadm init phase preflight 2>&1 | grep -c Swap", "m4");
+    expect(said).toMatch(/\[WARNING Swap\]: swap is supported for cgroup v2 only[^]*\n0\n/);
+  });
+
   it("has three control planes and a worker behind a load balancer", async () => {
     expect(await typed(readFileSync(join(import.meta.dirname, "documented-ha.sh"), "utf8"))).toMatch(/node\/m4 condition met\n$/);
     expect(await typed("cat before-network.txt")).toMatch(/\nm1 +NotReady +control-plane /);
@@ -49,6 +54,17 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed(command, "m4")).toMatch(/ERROR FileAvailable--etc-kubernetes-kubelet.conf[^]*ERROR Port-10250[^]*\(status 1\)$/);
     await typed("grep cluster-endpoint /etc/hosts | ssh m5 'cat >> /etc/hosts'");
     expect(await typed(command.replace(/sha256:\w+/, `sha256:${"0".repeat(64)}`), "m5")).toMatch(/cluster CA found in cluster-info ConfigMap is invalid/);
+  });
+
+  it("lets no host join by a token that has expired", async () => {
+    const token = (await typed("kubeadm token create --ttl 1s")).trim();
+    const [id] = token.split(".");
+    await expect.poll(() => typed("kubectl -n kube-system get secrets -o name; kubectl -n kube-public get cm cluster-info -o json"), WAIT).not.toContain(id);
+    const discovery = `{bootstrapToken: {apiServerEndpoint: "cluster-endpoint:6443", token: ${token}, unsafeSkipCAVerification: true}}`;
+    const config = `{apiVersion: kubeadm.k8s.io/v1beta4, kind: JoinConfiguration, timeouts: {discovery: 1s}, discovery: ${discovery}}`;
+    expect(await typed(`echo '${config}' > join.yaml; kubeadm join --config join.yaml`, "m5")).toContain(
+      `could not find a JWS signature in the cluster-info ConfigMap for token ID "${id}"`,
+    );
   });
 
   it("lets in a user by a signed request, and a service account by the token of a Secret", async () => {

@@ -74,6 +74,7 @@ export { commands as service } from "./service.ts";
 export { commands as sort } from "./sort.ts";
 export { commands as sortedLines } from "./sorted-lines.ts";
 export { commands as split } from "./split.ts";
+export { commands as sshAgent } from "./ssh-agent.ts";
 export { commands as ssh } from "./ssh.ts";
 export { commands as starters } from "./starters.ts";
 export { commands as stat } from "./stat.ts";

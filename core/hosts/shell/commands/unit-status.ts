@@ -1,4 +1,5 @@
 /** How systemctl shows a unit. */
+import { posix } from "node:path";
 import { formatSpan } from "../../../ground/schedule/time-span.ts";
 import type { JournalLine, UnitStatus } from "../world.ts";
 
@@ -81,10 +82,15 @@ function fileStateOf(unit: UnitStatus): string {
   return unit.fileState ?? (unit.enabled ? "enabled" : "disabled");
 }
 
+/** In the order in which they count, each run of them under its folder. */
 function dropInLines(files: readonly string[]): string[] {
-  if (files.length === 0) return [];
-  const folder = files[0]!.slice(0, files[0]!.lastIndexOf("/"));
-  return [`    Drop-In: ${folder}`, `             └─${files.map((file) => file.slice(file.lastIndexOf("/") + 1)).join(", ")}`];
+  const lines: string[] = [];
+  for (const [at, file] of files.entries()) {
+    const [folder, name] = [posix.dirname(file), posix.basename(file)];
+    if (at > 0 && folder === posix.dirname(files[at - 1]!)) lines.push(`${lines.pop()!}, ${name}`);
+    else lines.push(`${at === 0 ? "    Drop-In:" : "            "} ${folder}`, `             └─${name}`);
+  }
+  return lines;
 }
 
 export function staleWarning(unit: UnitStatus): string {

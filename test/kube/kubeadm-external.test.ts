@@ -1,0 +1,38 @@
+/** Kubernetes' pages on a cluster with etcd on hosts of its own, typed on seven empty ones; then a member is lost, and a node is cut off. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
+
+const WAIT = { timeout: 150_000, interval: 1000 };
+
+describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", { timeout: 300_000 }, () => {
+  const hosts = new EmptyHosts();
+  const { typed } = hosts;
+  const kubectl = (words: string): Promise<string> => typed(`kubectl --kubeconfig /etc/kubernetes/admin.conf ${words}`, "m5");
+  const nodes = (): Promise<string> => kubectl("get nodes --no-headers | awk '{print $1, $2, $3}'");
+
+  beforeAll(() => hosts.start(7), 60_000);
+  afterAll(() => hosts.close(), 60_000);
+
+  it("has three members, and three control planes without any", async () => {
+    expect(await typed(readFileSync(join(import.meta.dirname, "documented-external.sh"), "utf8"))).toMatch(/node\/m6 condition met\n$/);
+    expect(await nodes()).toBe("m4 Ready control-plane\nm5 Ready control-plane\nm6 Ready control-plane\n");
+    expect(hosts.lab.hosts.filter(({ memberRuns }) => memberRuns).map(({ name }) => name)).toEqual(["m1", "m2", "m3"]);
+    expect(await typed("systemctl status kubelet")).toContain(
+      "             /etc/systemd/system/kubelet.service.d\n             └─20-etcd-service-manager.conf",
+    );
+  });
+
+  it("survives the loss of a member, and of a control plane that is cut off", async () => {
+    await hosts.lab.faults.powerOff("m1");
+    await hosts.lab.execute("fault.isolate", { host: "m4" });
+    await expect.poll(() => typed("journalctl -u haproxy", "m7"), WAIT).toMatch(/apiserver\/m4 is DOWN, reason: Layer4 .*No route to host/);
+    await expect.poll(() => typed("journalctl -u kubelet", "m4"), WAIT).toContain("dial tcp cluster-endpoint:6443: connect: no route to host");
+    await expect.poll(() => kubectl("create deployment web --image nginx"), WAIT).toMatch(/created|already exists/);
+    await expect.poll(() => kubectl("get pods -o name"), WAIT).toMatch(/^pod\/web-/);
+    await expect.poll(nodes, WAIT).toBe("m4 NotReady control-plane\nm5 Ready control-plane\nm6 Ready control-plane\n");
+    for (const { id, kind } of hosts.lab.faults.list()) if (kind === "cut") hosts.lab.faults.undo(id);
+    await expect.poll(nodes, WAIT).toMatch(/^m4 Ready /);
+  });
+});
