@@ -133,6 +133,9 @@ const staticChecks = [
 /** Unit tests of what is not in `core`, and of its decoders with whatever comes. */
 const farUnits = ["electron/", "test/house/", "test/fuzz"];
 
+/** A long form, which .ci/run and `npm test -- peers` have. */
+const SEVEN_HOSTS = "test/kube/kubeadm-external.test.ts";
+
 /** What each part runs. `beside`: another lane runs too, so it is to keep its output together. */
 const parts = {
   async static() {
@@ -177,7 +180,7 @@ const parts = {
     );
   },
   member: (beside) => vitest("member", ["test/member", "test/released", "test/hostile", "test/crash"], ["--maxWorkers=2"], beside),
-  peers: (beside) => vitest("peers", ["test/peers", "test/kube"], ["--maxWorkers=2"], beside),
+  peers: (beside) => vitest("peers", ["test/peers", "test/kube"], ["--maxWorkers=2", ...(beside ? ["--exclude", SEVEN_HOSTS] : [])], beside),
   shell: (beside) => vitest("shell", ["test/shell"], ["--maxWorkers=2"], beside),
   packages: (beside) => vitest("packages", ["test/packages"], ["--maxWorkers=1"], beside),
   platforms: (beside) => vitest("platforms", ["test/platforms"], ["--maxWorkers=2"], beside),
@@ -192,8 +195,10 @@ const parts = {
   window: (beside) => vitest("window", ["test/window"], ["--no-file-parallelism", "--exclude", "test/window/electron.test.ts"], beside),
   electron: (beside) => vitest("electron", ["test/window/electron.test.ts"], [], beside),
 };
-/** While the programs are built, what does without them; then the long ones: the short ones fill what is left at the end. */
-const whole = ["static", "unit", "window", "peers", "member", "shell", "platforms", "simulation", "drills", "packages", "fuzz", "electron", "raft"];
+/** While the programs are built, what does without them; then the longest. */
+const long = ["static", "unit", "window", "peers", "member", "shell", "platforms"];
+/** Each keeps one core busy at most, so a lane takes two of them at a time. */
+const short = ["simulation", "drills", "packages", "fuzz", "electron", "raft"];
 const needsBuild = new Set(["member", "peers", "shell", "platforms", "packages", "drills", "window", "electron"]);
 let built;
 const build = () => (built ??= check("build", process.execPath, ["tools/build.mjs", "--if-stale"]));
@@ -233,7 +238,8 @@ if (words.length > 0) {
 } else {
   // a build writes them anew: what is committed is looked at before
   await check(...staticChecks.shift());
-  await Promise.all([build(), runParts(whole, true), runParts(whole, true)]);
+  const lane = () => runParts(long, true).then(() => Promise.all([runParts(short, true), runParts(short, true)]));
+  await Promise.all([build(), lane(), lane()]);
 }
 const failedFiles = outcome.failedFiles().filter((file) => file.endsWith(".test.ts"));
 // more than a few are no matter of a busy machine
