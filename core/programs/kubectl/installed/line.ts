@@ -48,7 +48,8 @@ export function handOver(io: ProgramIo): HandedLine {
   const target = targetOf(io, readKubeconfig(io, flags.string("kubeconfig")), flags);
   if (!URL.canParse(target.server)) throw new NotHandedOver(target.server);
   const own = verb === "kustomize" ? kustomizing(passed, files) : verb === "proxy" || verb === "port-forward" ? listeningOnHost(verb, passed, io) : passed;
-  const readsInput = passed.some((word) => /(?:^|=)-$|^-t?it?$|^--stdin$/.test(word));
+  // not with -i: no container of a lab reads, and what was read for it would be missing from the next command
+  const readsInput = passed.some((word) => /(?:^|[=,])-(?:$|,)/.test(word));
   return { words: [verb, ...own, ...rest], target, typed: files.typed, readsInput };
 }
 
@@ -85,7 +86,7 @@ function flagOf(word: string, verb: string): { readonly switches: readonly strin
   // pflag takes the one for the other
   if (long !== null) return { switches: [], name: long[1]!.replaceAll("_", "-"), inline: long[2] };
   const [, before = "", letter = "", behind = ""] = (verb === "logs" ? /^-([fpAh]*)(.?)(.*)$/s : /^-([ARiqtwh]*)(.?)(.*)$/s).exec(word) ?? [];
-  if (letter !== "" && !/[fksonlLcpver=\d]/.test(letter)) throw new NotHandedOver(word);
+  if (letter !== "" && !/[fksonlLcpve=\d]/.test(letter)) throw new NotHandedOver(word);
   return { switches: before === "" ? [] : [`-${before}`], name: LETTERS[letter] ?? "", inline: behind === "" ? undefined : behind.replace(/^=/, "") };
 }
 
