@@ -35,4 +35,14 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
     for (const { id, kind } of hosts.lab.faults.list()) if (kind === "cut") hosts.lab.faults.undo(id);
     await expect.poll(nodes, WAIT).toMatch(/^m4 Ready /);
   });
+
+  it("has an API server that ends where etcd is not, and names the address", async () => {
+    await typed("sed -i '/--etcd-servers/s/:2379/:12379/g' /etc/kubernetes/manifests/kube-apiserver.yaml", "m6");
+    const ended = "crictl logs $(crictl ps -aq --name kube-apiserver --state exited | head -1) 2>&1";
+    await expect.poll(() => typed(ended, "m6"), WAIT).toMatch(/failed to connect to \{Addr: "[\d.]+:12379"[^]*Error creating leases/);
+  });
+
+  it("leaves a host empty that is reset", async () => {
+    expect(await typed("kubeadm reset -f > /dev/null; find /etc/kubernetes -type f; crictl ps -q", "m6")).toBe("");
+  });
 });

@@ -44,6 +44,53 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName}'")).toBe("m4 m4");
   });
 
+  it("has the parts, maps and taints that kubeadm gives a cluster, and packages of the next version", async () => {
+    const names = await typed("kubectl get deploy,ds,cm -n kube-system -o name; kubectl get cm -n kube-public -o name");
+    for (const name of [
+      "deployment.apps/coredns",
+      "daemonset.apps/kube-proxy",
+      "configmap/kubeadm-config",
+      "configmap/kubelet-config",
+      "configmap/cluster-info",
+    ])
+      expect(names).toContain(`${name}\n`);
+    expect(await typed("kubectl get node m2 -o jsonpath='{.spec.taints[*].key}'")).toBe("node-role.kubernetes.io/control-plane");
+    await typed("sed -i s/v1.32/v1.33/ /etc/apt/sources.list.d/kubernetes.list; apt-get update", "m5");
+    expect(await typed("apt-cache madison kubeadm; apt-mark hold kubeadm; apt-mark showhold", "m5")).toMatch(/kubeadm \| 1\.33\.[^]*\nkubeadm\n/);
+    expect(await typed("kubectl api-resources -o name")).toMatch(/^apiservices.apiregistration.k8s.io\n[^]*\nruntimeclasses.node.k8s.io\n/);
+  });
+
+  it("keeps pods apart that ask for it, and tells of an init container", async () => {
+    const apart = "{requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: web}}}]}";
+    const pod = (name: string, spec: string): string =>
+      `echo '{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {containers: [{name: c, image: nginx}], ${spec}}}' | kubectl create -f -`;
+    await typed(
+      `${pod("apart", `affinity: {podAntiAffinity: ${apart}}`)}; ${pod("prepared", "initContainers: [{name: i, image: busybox, command: [echo, done]}]")}`,
+    );
+    await expect.poll(() => typed("kubectl describe pod apart"), WAIT).toContain("1 node(s) didn't match pod anti-affinity rules");
+    await expect.poll(() => typed("kubectl get pod prepared -o jsonpath={.status.initContainerStatuses[0].state.terminated.reason}"), WAIT).toBe("Completed");
+    expect(await typed("kubectl logs prepared -c i")).toContain("busybox");
+  });
+
+  it("tells of a request who asked, which rule allowed it and what admission changed", async () => {
+    const said = await typed(`
+      set -e; cp ~/.kube/config robot.conf; k() { kubectl --kubeconfig robot.conf "$@"; }
+      kubectl create serviceaccount robot; kubectl create rolebinding robot --clusterrole edit --serviceaccount default:robot
+      k config set-credentials robot --token $(kubectl create token robot); k config set-context --current --user robot
+      until k run told --image nginx; do sleep 0.2; done`);
+    expect(said).toMatch(/pod\/told created\n$/);
+    const told = async (): Promise<unknown> =>
+      ((await hosts.lab.execute("kubernetes.trace", {})) as Commands["kubernetes.trace"]["reply"]).requests.find(
+        ({ name, verb, code }) => name === "told" && verb === "create" && code === 201,
+      );
+    await expect.poll(told, WAIT).toMatchObject({
+      user: "system:serviceaccount:default:robot",
+      knownBy: expect.stringContaining("token") as string,
+      allowedBy: expect.stringMatching(/robot.*edit/) as string,
+      admitted: expect.arrayContaining([expect.stringContaining("ServiceAccount")]) as string[],
+    });
+  });
+
   it.runIf(process.platform === "linux")("listens on no network of the machine, although haproxy is told to bind *", () => {
     expect(listening()).toContain(`${hosts.lab.machine("m5").address}:6443`);
     expect(listening().filter((address) => !isLoopback(address))).toEqual([]);
@@ -143,6 +190,13 @@ END
     await expect.poll(() => typed("kubectl get namespace default -o name"), WAIT).toMatch(/\(status 1\)$/);
     hosts.lab.faults.heal();
     await expect.poll(() => typed("kubectl get namespace default -o name"), WAIT).toBe("namespace/default\n");
+  });
+
+  it("shows an expired certificate where that is the fault", async () => {
+    await hosts.lab.execute("fault.file", { host: "m3", kind: "apiserver-expired" });
+    await expect.poll(() => typed("kubectl --server https://m3:6443 get nodes"), WAIT).toContain("x509: certificate has expired");
+    hosts.lab.faults.heal();
+    await expect.poll(() => typed("kubectl --server https://m3:6443 get node m3 -o name"), WAIT).toBe("node/m3\n");
   });
 
   it("survives the loss of the control plane whose controllers work", async () => {
