@@ -2,24 +2,27 @@
 import { type DiskFaultKind, type FileFaultKind, hostFaultKinds, hostFaults, type HostFaultKind } from "../core/lab/contract/host-faults/index.ts";
 import type { MemberView } from "../core/lab/contract/state.ts";
 import { act, offlineOr } from "./act.ts";
-import { screen } from "./state/app.ts";
+import { lab, screen } from "./state/app.ts";
 import type { Action } from "./state/screen.svelte.ts";
 
 export function damageActions({ host, impossible }: MemberView): Action[] {
-  return hostFaultKinds.map((kind): Action => {
-    const { window } = hostFaults[kind];
-    return {
-      id: `${kind}-${host}`,
-      // as menus mark what asks for more first
-      label: window.title(host) + (window.menu.endsWith("...") ? "..." : ""),
-      short: window.menu,
-      icon: window.icon,
-      blocked: offlineOr(impossible?.[kind] ?? ""),
-      ...(window.tone === undefined ? {} : { tone: window.tone }),
-      ...(window.separated === undefined ? {} : { separated: window.separated }),
-      run: () => make(kind, host),
-    };
-  });
+  const has = (part: string | undefined): boolean => part === undefined || lab.state?.services.some((one) => one.host === host && one.name === part) === true;
+  return hostFaultKinds
+    .filter((kind) => has(hostFaults[kind].part))
+    .map((kind): Action => {
+      const { window } = hostFaults[kind];
+      return {
+        id: `${kind}-${host}`,
+        // as menus mark what asks for more first
+        label: window.title(host) + (window.menu.endsWith("...") ? "..." : ""),
+        short: window.menu,
+        icon: window.icon,
+        blocked: offlineOr(impossible?.[kind] ?? ""),
+        ...(window.tone === undefined ? {} : { tone: window.tone }),
+        ...(window.separated === undefined ? {} : { separated: window.separated }),
+        run: () => make(kind, host),
+      };
+    });
 }
 
 function make(kind: HostFaultKind, host: string): void {

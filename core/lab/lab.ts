@@ -380,7 +380,7 @@ export class Lab implements LabHost, CommandedLab {
 
   /** So that a lab opens after years as it did on its first day. A fault that somebody has made stays: there they are to have ended. */
   private renewCertificates(): void {
-    const expired = new Set(this.faults.list().flatMap(({ kind, host }) => (kind === "certificate-expired" ? [host] : [])));
+    const expired = new Set(this.faults.list().flatMap(({ kind, host }) => (kind === "certificate-expired" || kind === "apiserver-expired" ? [host] : [])));
     const hosts = this.hosts.filter(({ name }) => !expired.has(name));
     renewCertificates(this.folder, hosts, this.options.clock.now());
   }

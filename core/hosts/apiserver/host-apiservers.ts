@@ -33,7 +33,15 @@ export class HostApiservers {
   }
 
   get runs(): boolean {
-    return [...this.rows.values()].some(({ command }) => /^\S*kube-apiserver/.test(command));
+    return this.servers.length > 0;
+  }
+
+  kill(): void {
+    for (const { service } of this.servers) service.signal("SIGKILL");
+  }
+
+  private get servers(): Row[] {
+    return [...this.rows.values()].filter(({ command }) => /^\S*kube-apiserver/.test(command));
   }
 
   processes(): readonly ProcessRow[] {

@@ -8,7 +8,7 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import { renameSync } from "../../ground/platform/node/rename.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
-import type { FileFaultKind } from "../contract/host-faults/index.ts";
+import { type FileFaultKind, hostFaults } from "../contract/host-faults/index.ts";
 import { CommandError } from "../contract/host.ts";
 import type { ActiveFault, FaultKind } from "../contract/state.ts";
 import { readAt } from "../disk/weak-spots.ts";
@@ -68,7 +68,7 @@ export class FileFaults {
 
   /** @throws as `flip` does */
   async damage(host: LabHostMachine, kind: FileFaultKind): Promise<ActiveFault> {
-    return this.wound(kind, host, await damages[kind](host, this.now()));
+    return this.wound(kind, host, await damages[kind](host, this.now()), hostFaults[kind].part);
   }
 
   /** @throws CommandError "failed" */

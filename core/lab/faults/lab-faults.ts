@@ -79,7 +79,9 @@ export class LabFaults implements FaultDesk {
   }
 
   /** A unit reads its settings when it starts; a kubelet sees by itself that a manifest has changed. */
-  private reread({ host, part }: ActiveFault): void {
+  private reread({ host, part, kind }: ActiveFault): void {
+    // it reads its certificate when it starts, and is started again by whoever runs it
+    if (kind === "apiserver-expired") this.parts.machine(host).apiservers.kill();
     if (part !== "kubelet" && part !== "haproxy") return;
     const { off, services } = this.parts.machine(host);
     if (off) return;
@@ -91,7 +93,9 @@ export class LabFaults implements FaultDesk {
   private async fileFaulted(done: Promise<ActiveFault>): Promise<ActiveFault> {
     const fault = this.board.keep(await done);
     this.parts.filesChanged();
-    return this.faulted(fault);
+    this.faulted(fault);
+    this.reread(fault);
+    return fault;
   }
 
   /** @throws CommandError with the reason */

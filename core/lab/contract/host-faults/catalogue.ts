@@ -1,4 +1,5 @@
 // Made by tools/catalogues.mjs of what lies beside it: a new file is found by itself.
+export { fault as "apiserver-expired" } from "./apiserver-expired.ts";
 export { fault as "certificate-expired" } from "./certificate-expired.ts";
 export { fault as "clock-skew" } from "./clock-skew.ts";
 export { fault as "data-deleted" } from "./data-deleted.ts";

@@ -1,6 +1,7 @@
 /** A fault of one host: its disk, its files, its clock. Each is a file of this folder that exports one as `fault`, and is found by itself. */
 import type { DiskFault } from "../../../ground/probe/faults.ts";
 import type { Amount } from "../link-faults/entry.ts";
+import type { PartName } from "../parts.ts";
 
 interface Common {
   /** its place in lists */
@@ -11,6 +12,8 @@ interface Common {
   readonly words?: string;
   /** a line in the usage of `fault` */
   readonly usage: string;
+  /** it befalls this part and not the member, and is offered where there is one */
+  readonly part?: PartName;
   /** worse than slow or skewed: told in red */
   readonly hard: boolean;
   /** the member does without some of its disk, which explains what it does next */
