@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "https://github.com/etcd-io/etcd/issues/18089",
   edits: [{ file: "core/etcd/mvcc/key-entry.ts", from: "this.mainAt(first) < at", to: "this.mainAt(first) <= at" }],
   scene: "compaction-and-watches",
-  seeds: 6,
+  seeds: 3,
 };

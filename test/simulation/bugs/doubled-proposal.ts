@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [{ file: "core/etcd/peer/link-faults.ts", from: "!once && fault.duplicate > 0", to: "fault.duplicate > 0" }],
   scene: "chance",
-  seeds: 14,
+  seeds: 6,
 };

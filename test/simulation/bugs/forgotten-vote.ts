@@ -11,5 +11,5 @@ export const bug: Omit<Bug, "name"> = {
     },
   ],
   scene: "death-of-the-elected",
-  seeds: 2,
+  seeds: 1,
 };

@@ -11,5 +11,5 @@ export const bug: Omit<Bug, "name"> = {
     },
   ],
   scene: "snapshot-then-death",
-  seeds: 29,
+  seeds: 3,
 };

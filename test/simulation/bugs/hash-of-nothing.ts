@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "etcd, and Quorum Lab itself",
   edits: [{ file: "core/etcd/mvcc/store.ts", from: "    if (revision === 0) return this.hashAt(this.current, this.compacted);\n", to: "" }],
   scene: "compaction-and-watches",
-  seeds: 3,
+  seeds: 20,
 };

@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "https://github.com/etcd-io/etcd/issues/6700",
   edits: [{ file: "core/etcd/lease/lessor.ts", from: "return this.options.clock.monotonic();", to: "return this.options.clock.now();" }],
   scene: "chance",
-  seeds: 10,
+  seeds: 11,
 };

@@ -11,5 +11,5 @@ export const bug: Omit<Bug, "name"> = {
     },
   ],
   scene: "deposed-leader",
-  seeds: 70,
+  seeds: 7,
 };

@@ -8,5 +8,5 @@ export const bug: Omit<Bug, "name"> = {
     { file: "core/etcd/server/raft-loop.ts", from: "        if (message.snapshot !== undefined) this.saveHeld();\n", to: "" },
   ],
   scene: "snapshot-under-load",
-  seeds: 3,
+  seeds: 2,
 };

@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [{ file: "core/etcd/peer/pipeline.ts", from: "message.type !== MessageType.MsgProp", to: "true" }],
   scene: "compaction-and-watches",
-  seeds: 14,
+  seeds: 12,
 };

@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "https://github.com/etcd-io/etcd/issues/7331",
   edits: [{ file: "core/etcd/raft/read-index.ts", from: "if (raft.hasCommittedInTerm()) startRead", to: "if (raft.term > 0) startRead" }],
   scene: "deposed-leader",
-  seeds: 123,
+  seeds: 4,
 };

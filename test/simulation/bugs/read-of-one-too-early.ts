@@ -11,5 +11,5 @@ export const bug: Omit<Bug, "name"> = {
     },
   ],
   scene: "death-at-a-call",
-  seeds: 6,
+  seeds: 57,
 };

@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "https://github.com/etcd-io/etcd/issues/15271",
   edits: [{ file: "core/etcd/mvcc/watch-hub.ts", from: "Math.max(watcher.minRevision, seen + 1)", to: "Math.min(watcher.minRevision, seen)" }],
   scene: "snapshot-then-death",
-  seeds: 4,
+  seeds: 31,
 };

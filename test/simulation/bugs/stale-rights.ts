@@ -11,5 +11,5 @@ export const bug: Omit<Bug, "name"> = {
     },
   ],
   scene: "users-and-roles",
-  seeds: 2,
+  seeds: 1,
 };

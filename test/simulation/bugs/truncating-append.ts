@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "what section 5.3 of the Raft paper forbids",
   edits: [{ file: "core/etcd/raft/log.ts", from: "      if (own === term) continue;\n", to: "      if (own === term && index <= this.committed) continue;\n" }],
   scene: "chance",
-  seeds: 47,
+  seeds: 8,
 };

@@ -11,5 +11,5 @@ export const bug: Omit<Bug, "name"> = {
     },
   ],
   scene: "users-and-roles",
-  seeds: 3,
+  seeds: 5,
 };

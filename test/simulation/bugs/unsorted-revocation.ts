@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "https://github.com/etcd-io/etcd/issues/6558",
   edits: [{ file: "core/etcd/lease/lessor.ts", from: "const keys = [...lease.keys].sort();", to: "const keys = [...lease.keys];" }],
   scene: "chance",
-  seeds: 15,
+  seeds: 6,
 };

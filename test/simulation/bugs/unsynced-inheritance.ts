@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [{ file: "core/etcd/wal/wal.ts", from: "await this.syncWhatWasFound();", to: "" }],
   scene: "killed-then-power-cut",
-  seeds: 3,
+  seeds: 2,
 };

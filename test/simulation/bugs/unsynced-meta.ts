@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [{ file: "core/etcd/bbolt/database.ts", from: "if (!readOnly) await file.datasync();", to: "" }],
   scene: "killed-then-power-cut",
-  seeds: 3,
+  seeds: 17,
 };

@@ -11,5 +11,5 @@ export const bug: Omit<Bug, "name"> = {
     },
   ],
   scene: "power-cut",
-  seeds: 4,
+  seeds: 5,
 };

@@ -5,5 +5,5 @@ export const bug: Omit<Bug, "name"> = {
   origin: "https://github.com/etcd-io/etcd/issues/10219, and Quorum Lab itself",
   edits: [{ file: "core/etcd/server/raft-loop.ts", from: "await this.save(message, true);", to: "await this.save(message);" }],
   scene: "snapshot-then-death",
-  seeds: 4,
+  seeds: 5,
 };

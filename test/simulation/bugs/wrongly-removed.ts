@@ -11,5 +11,5 @@ export const bug: Omit<Bug, "name"> = {
     },
   ],
   scene: "members-come-and-go",
-  seeds: 4,
+  seeds: 2,
 };

@@ -11,7 +11,7 @@ export const fault: FileFaultEntry = {
   window: {
     icon: "certificate",
     menu: "Expire API server's certificate",
-    title: (host) => `Let the API server's certificate of ${host} expire`,
+    title: (host) => `Let the certificate of ${host}'s API server expire`,
     badge: "expired",
   },
 };
