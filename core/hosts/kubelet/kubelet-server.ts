@@ -7,6 +7,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
 import { dirname } from "node:path";
+import { unescape } from "node:querystring";
 import type { Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
@@ -66,6 +67,18 @@ export function wantedLines(lines: readonly ContainerLogLine[], query: URLSearch
   return tail === null ? recent : Number(tail) === 0 ? [] : recent.slice(-Number(tail));
 }
 
+/** Whatever is sent: a node's proxy passes any path on, and what throws here would end the lab. */
+function askedBy({ url = "/" }: IncomingMessage): { readonly steps: readonly string[]; readonly query: URLSearchParams } {
+  const [path = "", ...query] = url.split("?");
+  return {
+    steps: path
+      .split("/")
+      .slice(1)
+      .map((step) => unescape(step)),
+    query: new URLSearchParams(query.join("?")),
+  };
+}
+
 export class KubeletServer {
   private readonly server: Server;
   /** connections that speak another protocol, which the server knows no more */
@@ -100,8 +113,8 @@ export class KubeletServer {
   }
 
   private async join(request: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
-    const url = new URL(request.url ?? "/", "https://localhost");
-    const [what = "", ...place] = url.pathname.split("/").slice(1).map(decodeURIComponent);
+    const { steps, query } = askedBy(request);
+    const [what = "", ...place] = steps;
     const refuse = (status: string): void => void socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
     socket.on("error", () => socket.destroy());
     const container = this.found(place[0], place[1], place[2])[0];
@@ -109,26 +122,26 @@ export class KubeletServer {
     if (!STREAMS.includes(what) || container === undefined) return refuse("404 Not Found");
     const { serveStream } = await import("./streams/index.ts");
     this.joined.add(socket.once("close", () => this.joined.delete(socket)));
-    if (!serveStream(what, url.searchParams, container, { request, socket, head }, this.options)) refuse("400 Bad Request");
+    if (!serveStream(what, query, container, { request, socket, head }, this.options)) refuse("400 Bad Request");
   }
 
   private answer(request: IncomingMessage, response: ServerResponse): void {
-    const url = new URL(request.url ?? "/", "https://localhost");
+    const { steps, query } = askedBy(request);
     const refuse = (code: number, text: string): void => void response.writeHead(code, { "Content-Type": "text/plain; charset=utf-8" }).end(text);
-    const [what, namespace, pod, name] = url.pathname.split("/").slice(1).map(decodeURIComponent);
+    const [what, namespace, pod, name] = steps;
     if (!(request.socket as TLSSocket).authorized) refuse(401, "Unauthorized");
     else if (what === "healthz") refuse(200, "ok");
     else if (what === "configz") response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify({ kubeletconfig: this.options.config }));
     else if (what !== "containerLogs") refuse(404, "404 page not found\n");
     else {
       const all = this.found(namespace, pod, name);
-      const container = all[url.searchParams.get("previous") === "true" ? 1 : 0];
+      const container = all[query.get("previous") === "true" ? 1 : 0];
       if (container === undefined)
         refuse(
           all.length === 0 ? 404 : 400,
           all.length === 0 ? `pod "${pod ?? ""}" not found\n` : `previous terminated container "${name ?? ""}" in pod "${pod ?? ""}" not found`,
         );
-      else this.showLog(container, url.searchParams, response);
+      else this.showLog(container, query, response);
     }
   }
 
