@@ -49,7 +49,7 @@ const LEAVE_MS = 50;
 const READ_BYTES = 256 * 1024;
 let readMemory: Buffer | undefined;
 
-/** A socket whose chunks all lie in the same memory, each until the next is read: new memory for each was a third of a snapshot's cost. */
+/** A socket whose chunks all lie in the same memory, each until the next is read: a snapshot would leave thousands of them to be collected. */
 function connectLending(address: NetConnectOpts): Socket {
   const buffer = (readMemory ??= Buffer.allocUnsafeSlow(READ_BYTES));
   const callback = (count: number): boolean => {
