@@ -117,8 +117,11 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       await expect(run("--as", "jane", "get", "--raw", "/api/v1/nodes/m1/proxy/configz")).rejects.toThrow('cannot get resource "nodes/proxy"');
     });
 
-    it("answers paths that are none, and goes on", async () => {
+    it("answers paths that are none and goes on, as its API server does", async () => {
       expect(await said("for path in %zz / %; do curl -sk -m 20 https://localhost:10250/$path; echo; done")).toBe("Unauthorized\n".repeat(3));
+      expect(await said("for path in / /: %zz; do curl -sk -m 20 -o /dev/null -w '%{http_code} ' https://localhost:6443/$path; done")).toMatch(
+        /^(40[34] ){3}$/,
+      );
       await expect(run("get", "--raw", "/api/v1/nodes/m1/proxy/%25zz/%ff")).rejects.toThrow("404 page not found");
     });
 

@@ -108,7 +108,8 @@ export class Handler {
     const { api, audit, clock, meters, newUid } = this.options;
     const started = clock.monotonic();
     const uri = request.url ?? "/";
-    const url = new URL(uri, "https://localhost");
+    // not against a base: what begins with two slashes would name a host, or throw
+    const url = new URL(URL.canParse(uri) ? uri : `https://localhost/${uri.replace(/^\//, "")}`);
     const info = requestInfo(request.method ?? "GET", url.pathname, url.searchParams);
     let user = ANONYMOUS;
     let audited: AuditedRequest | undefined;
