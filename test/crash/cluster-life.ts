@@ -177,7 +177,7 @@ export class ClusterLife {
     try {
       // each has applied what was committed
       await Promise.all(clients.map((client) => client.range({ key: Buffer.from(PREFIX) }, { timeoutMs: PATIENCE_MS })));
-      const hashes = await keptHashes(members, PATIENCE_MS);
+      const hashes = await keptHashes(members, { timeoutMs: PATIENCE_MS });
       if (new Set(hashes).size !== 1) throw new Error(`members differ (revision, compacted, hash): ${hashes.join(", ")}`);
       if (this.ledger.compacted > 0 && Number(hashes[0]!.split(" ")[1]) < this.ledger.compacted)
         throw new Error(`compacted at ${this.ledger.compacted}, and now ${hashes[0]}`);

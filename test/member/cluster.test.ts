@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { keptHashes } from "../peers/harness/kept-hashes.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { etcdctl, needsPeers, realEtcdctl } from "./harness/programs.ts";
 import { Writer, missingFrom } from "./harness/writer.ts";
@@ -59,10 +60,7 @@ describe.skipIf(realEtcdctl === undefined)(`members as processes, seen by the re
     await Promise.all(cluster.members.map((member) => member.start(cluster.initialCluster, "new")));
     await Promise.all(cluster.members.map((member) => member.ready()));
     for (const member of cluster.members) expect(await missingFrom(member.clientUrl, writer.acknowledged)).toEqual([]);
-    const hashes = await Promise.all(
-      cluster.members.map(async ({ clientUrl }) => /, (\d+)/.exec((await etcdctl([clientUrl], "endpoint", "hashkv")).stdout)?.[1]),
-    );
-    expect(new Set(hashes).size).toBe(1);
+    expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
   });
 
   it("a follower sends renewals of leases to the leader, and expired leases take their keys along everywhere", async () => {
@@ -86,9 +84,7 @@ describe.skipIf(realEtcdctl === undefined)(`members as processes, seen by the re
     await cluster.startNew([false, false, false]);
     const leader = await cluster.leader();
     const other = cluster.members.find((member) => member !== leader)!;
-    const { stdout } = await etcdctl([other.clientUrl], "endpoint", "status", "-w", "fields");
-    const id = BigInt(/"MemberID" : (\d+)/.exec(stdout)![1]!).toString(16);
-    expect((await etcdctl([leader.clientUrl], "move-leader", id)).stdout).toContain("Leadership transferred");
+    expect((await etcdctl([leader.clientUrl], "move-leader", await other.id())).stdout).toContain("Leadership transferred");
     expect(await cluster.leader()).toBe(other);
     await other.stop("SIGTERM");
     await other.said(/leadership transfer finished/, 1000).catch(() => undefined);

@@ -1,6 +1,7 @@
 /** Users and roles in clusters of ours and real etcd: made through one kind of member, known to the other, tokens and all. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
+import { keptHashes } from "./harness/kept-hashes.ts";
 import type { MemberProcess } from "./harness/member-process.ts";
 import { etcdctl } from "./harness/programs.ts";
 import { describeWithEach } from "./harness/real-etcds.ts";
@@ -23,12 +24,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
     if (code === 0) return stdout.trim();
     return /Error: (.*)/.exec(stderr)?.[1] ?? stderr;
   };
-  const hashes = async (user: string): Promise<Set<string | undefined>> =>
-    new Set(
-      await Promise.all(
-        cluster.members.map(async ({ clientUrl }) => /, (\d+)/.exec((await etcdctl([clientUrl], ...as(user, "endpoint", "hashkv"))).stdout)?.[1]),
-      ),
-    );
+  const hashes = async (): Promise<string[]> => [...new Set(await keptHashes(cluster.members, { user: { name: "root", password: "rootpw" } }))];
 
   it.each([
     ["ours and real ones", [false, real, real]],
@@ -59,7 +55,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
       expect(await ask(member, ...as("root:rootpw", "user", "add", `bob:pw${at}`))).toBe("User bob created");
       for (const other of cluster.members) expect(await ask(other, ...as(`bob:pw${at}`, "user", "get", "bob"))).toContain("User: bob");
     }
-    expect((await hashes("root:rootpw")).size).toBe(1);
+    expect(await hashes()).toHaveLength(1);
     expect(await ask(second, ...as("root:rootpw", "auth", "disable"))).toBe("Authentication Disabled");
     for (const member of cluster.members) expect(await ask(member, "get", "b", "--print-value-only")).not.toContain("Error");
   });
@@ -91,14 +87,18 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
     }
   });
 
-  it("a lease of somebody's keys runs out, whoever leads", async () => {
+  it.each([
+    ["ours", 0],
+    ["the real one", 1],
+  ])("a lease of somebody's keys runs out while %s leads", async (_, at) => {
     await cluster.startNew([false, real, false], ["--bcrypt-cost=4"]);
+    await cluster.lead(cluster.members[at]!);
     const [first] = cluster.members as [MemberProcess];
     await ask(first, "user", "add", "root:rootpw");
     await ask(first, "auth", "enable");
     const lease = /lease ([0-9a-f]+) granted/.exec(await ask(first, ...as("root:rootpw", "lease", "grant", "6")))![1]!;
     expect(await ask(first, ...as("root:rootpw", "put", "leased", "x", `--lease=${lease}`))).toBe("OK");
     await expect.poll(() => ask(first, ...as("root:rootpw", "get", "leased")), { timeout: 90_000, interval: 300 }).toBe("");
-    expect((await hashes("root:rootpw")).size).toBe(1);
+    expect(await hashes()).toHaveLength(1);
   });
 });

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { WatchCreateRequest, WatchRequest } from "../../core/ground/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
+import { keptHashes } from "./harness/kept-hashes.ts";
 import type { MemberProcess } from "./harness/member-process.ts";
 import { type Outcome, etcdctl } from "./harness/programs.ts";
 import { describeWithEach } from "./harness/real-etcds.ts";
@@ -45,11 +46,6 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
   });
   afterEach(() => cluster.end());
 
-  const statusOf = async (member: MemberProcess): Promise<{ id: string; leads: boolean }> => {
-    const { stdout } = await etcdctl([member.clientUrl], "endpoint", "status", "-w", "fields");
-    const id = /"MemberID" : (\d+)/.exec(stdout)?.[1] ?? "";
-    return { id: BigInt(id).toString(16), leads: /"Leader" : (\d+)/.exec(stdout)?.[1] === id };
-  };
   /** Membership changes are refused until links have been up for five seconds, as etcd does it. */
   const untilDone = async (change: () => Promise<Outcome>): Promise<void> => {
     let outcome = await change();
@@ -60,8 +56,6 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     }
     expect(outcome.code).toBe(0);
   };
-  const hashes = (): Promise<(string | undefined)[]> =>
-    Promise.all(cluster.members.map(async ({ clientUrl }) => /, (\d+)/.exec((await etcdctl([clientUrl], "endpoint", "hashkv")).stdout)?.[1]));
 
   it("two of ours and a real one begin a cluster together; each in turn leads and takes writes", async () => {
     await cluster.startNew([false, theirs, false]);
@@ -69,20 +63,12 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     const writer = new Writer(cluster.endpoints);
     await writer.more(50);
     for (const next of cluster.members) {
-      const { id } = await statusOf(next);
-      // on a busy machine a transfer may run out of time, or somebody else be elected meanwhile
-      await expect
-        .poll(async () => {
-          const leader = await cluster.leader();
-          if (leader !== next) await etcdctl([leader.clientUrl], "move-leader", id);
-          return leader === next;
-        })
-        .toBe(true);
+      await cluster.lead(next);
       await writer.more(50);
     }
     await writer.stop();
     for (const member of cluster.members) expect(await missingFrom(member.clientUrl, writer.acknowledged)).toEqual([]);
-    expect(new Set(await hashes()).size).toBe(1);
+    expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
     const { stdout } = await etcdctl(cluster.endpoints, "member", "list");
     for (const member of cluster.members) expect(stdout).toContain(`started, ${member.plan.name}, ${member.peerUrl}, ${member.clientUrl}`);
     const written = writer.acknowledged.filter((key) => key.startsWith("w0/")).length;
@@ -105,8 +91,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
       await second.start(cluster.initialCluster, "existing");
       await second.ready();
       expect((await etcdctl([second.clientUrl], "get", "from")).stdout).toBe("from\nfirst\n");
-      await etcdctl([first.clientUrl], "move-leader", (await statusOf(second)).id);
-      expect(await cluster.leader()).toBe(second);
+      await cluster.lead(second);
 
       const third = await cluster.add("m3", { real: kind });
       await untilDone(() => etcdctl([second.clientUrl], "member", "add", "m3", `--peer-urls=${third.peerUrl}`));
@@ -115,15 +100,15 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
       await third.ready();
       expect((await etcdctl([second.clientUrl], "put", "from", "second")).stdout).toBe("OK\n");
       expect((await etcdctl([third.clientUrl], "get", "from")).stdout).toBe("from\nsecond\n");
-      expect(new Set(await hashes()).size).toBe(1);
+      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
 
-      const { id } = await statusOf(first);
+      const id = await first.id();
       await untilDone(() => etcdctl([second.clientUrl], "member", "remove", id));
       await first.ended();
       cluster.members.shift();
       expect((await etcdctl([third.clientUrl], "put", "from", "both")).stdout).toBe("OK\n");
       expect((await etcdctl([second.clientUrl], "get", "from")).stdout).toBe("from\nboth\n");
-      expect(new Set(await hashes()).size).toBe(1);
+      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
     },
   );
 
@@ -138,10 +123,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     const [staying, behind] = followerIsReal ? [false, theirs] : [theirs, false];
     await cluster.startNew([staying, staying, behind], extra);
     const [first, second, follower] = cluster.members;
-    if ((await cluster.leader()) === follower) {
-      const { id } = await statusOf(first!);
-      await etcdctl([follower!.clientUrl], "move-leader", id);
-    }
+    if ((await cluster.leader()) === follower) await cluster.lead(first!);
     await follower!.stop("SIGKILL");
     const writer = new Writer([first!.clientUrl, second!.clientUrl], 32);
     await writer.more(kept + 600, 45_000);
@@ -150,7 +132,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     await writer.more(50);
     await writer.stop();
     expect(await missingFrom(follower!.clientUrl, writer.acknowledged)).toEqual([]);
-    expect(new Set(await hashes()).size).toBe(1);
+    expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
     expect(follower!.output).toMatch(/applied snapshot/);
     // and starts again from what it got
     await follower!.stop("SIGKILL");

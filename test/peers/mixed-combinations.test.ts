@@ -67,10 +67,6 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
     await cluster.end();
   });
 
-  const idOf = async (member: MemberProcess): Promise<string> => {
-    const { stdout } = await etcdctl([member.clientUrl], "endpoint", "status", "-w", "fields");
-    return BigInt(/"MemberID" : (\d+)/.exec(stdout)?.[1] ?? "0").toString(16);
-  };
   /** Membership changes are refused until links have been up for five seconds, as etcd does it. */
   const untilDone = async (change: () => Promise<Outcome>): Promise<void> => {
     let outcome = await change();
@@ -80,14 +76,6 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       outcome = await change();
     }
     expect(outcome.code, outcome.stderr).toBe(0);
-  };
-  const lead = async (wanted: MemberProcess): Promise<void> => {
-    for (let tries = 0; tries < 20; tries++) {
-      const leader = await cluster.leader();
-      if (leader === wanted) return;
-      await etcdctl([leader.clientUrl], "move-leader", await idOf(wanted));
-    }
-    throw new Error(`${wanted.plan.name} does not come to lead`);
   };
   const restart = async (member: MemberProcess, state: "new" | "existing" = "new"): Promise<void> => {
     await member.start(cluster.initialCluster, state, flagsOf(member));
@@ -103,7 +91,7 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       await Promise.all(cluster.members.map((member) => member.start(cluster.initialCluster, "new", flagsOf(member))));
       await Promise.all(cluster.members.map((member) => member.ready(60_000)));
       const [leader, ...followers] = cluster.members;
-      await lead(leader!);
+      await cluster.lead(leader!);
 
       // a follower of the other kind misses more than the leader keeps for it
       const behind = followers.find(({ plan }) => plan.real !== leader!.plan.real)!;
@@ -118,7 +106,7 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       await writer.more(100);
       await behind.stop("SIGKILL");
       await writer.more(catchUp + 700, 90_000);
-      await lead(leader!);
+      await cluster.lead(leader!);
       await restart(behind);
       await behind.said(/"msg":"applied snapshot/, 60_000);
       expect(leader!.output).toMatch(/sending merged snapshot|sent merged snapshot|sent database snapshot/);
@@ -143,7 +131,7 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       for (const member of cluster.members) expect(await missingFrom(member.clientUrl, writer.acknowledged, 30_000)).toEqual([]);
       expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
       const gone = followers.find((member) => member !== behind)!;
-      const goneId = await idOf(gone);
+      const goneId = await gone.id();
       await untilDone(() => etcdctl([behind.clientUrl], "member", "remove", goneId));
       await gone.ended();
       cluster.members.splice(cluster.members.indexOf(gone), 1);

@@ -213,7 +213,8 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
     const hashes = await Promise.all(
       endpoints.map(async (endpoint) => /, (\d+)/.exec((await real([endpoint], ...withCert(), "endpoint", "hashkv")).stdout)?.[1]),
     );
-    expect(new Set(hashes).size).toBe(1);
+    // each has just answered a linearizable read, so none is behind
+    expect([...new Set(hashes)]).toEqual([expect.stringMatching(/^\d+$/)]);
   });
 
   it("so they are with certificates that each made on the spot", async () => {

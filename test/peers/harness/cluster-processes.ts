@@ -76,6 +76,16 @@ export class ClusterProcesses {
     }
   }
 
+  /** Hands the lead to a member. On a busy machine a transfer may run out of time, or somebody else be elected meanwhile. */
+  async lead(wanted: MemberProcess): Promise<void> {
+    for (let tries = 0; tries < 20; tries++) {
+      const leader = await this.leader();
+      if (leader === wanted) return;
+      await etcdctl([leader.clientUrl], "move-leader", await wanted.id());
+    }
+    throw new Error(`${wanted.plan.name} does not come to lead`);
+  }
+
   /** Ends all processes and removes their files. */
   async end(): Promise<void> {
     await Promise.all(this.members.map((member) => member.stop()));

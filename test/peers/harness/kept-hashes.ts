@@ -1,5 +1,5 @@
 /** Whether members hold the same data: the hash of all keys and revisions up to one revision, asked of each of them alone. */
-import { Client, connect } from "../../../core/etcd/client/index.ts";
+import { Client, Credentials, type User, authenticated, connect } from "../../../core/etcd/client/index.ts";
 import type { MemberProcess } from "./member-process.ts";
 
 /** Waits until all members have applied what the one that is furthest has. @returns that revision */
@@ -14,10 +14,20 @@ async function commonRevision(clients: readonly Client[], timeoutMs: number): Pr
   }
 }
 
-/** One line for each member, "name revision compacted hash" without the name: all equal where nothing diverged. Nobody may write meanwhile. */
-export async function keptHashes(members: readonly MemberProcess[], timeoutMs = 30_000): Promise<string[]> {
-  const clients = members.map(({ clientUrl }) => new Client(connect(clientUrl)));
+/**
+ * One line for each member, "revision compacted hash": all equal where nothing diverged. Nobody may write meanwhile.
+ * `etcdctl endpoint hashkv` of each will not do: a member hashes what it has applied so far, and a follower may be behind.
+ */
+export async function keptHashes(members: readonly MemberProcess[], { timeoutMs = 30_000, user }: { timeoutMs?: number; user?: User } = {}): Promise<string[]> {
+  const channels = members.map(({ clientUrl }) => connect(clientUrl));
   try {
+    const clients = await Promise.all(
+      channels.map(async (channel) => {
+        const credentials = new Credentials(user, channel);
+        await credentials.refresh({ timeoutMs });
+        return new Client(authenticated(channel, credentials));
+      }),
+    );
     const revision = await commonRevision(clients, timeoutMs);
     return await Promise.all(
       clients.map(async (client) => {
@@ -26,6 +36,6 @@ export async function keptHashes(members: readonly MemberProcess[], timeoutMs = 
       }),
     );
   } finally {
-    for (const client of clients) client.close();
+    for (const channel of channels) channel.close();
   }
 }

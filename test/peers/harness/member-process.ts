@@ -152,6 +152,11 @@ export class MemberProcess {
     }
   }
 
+  /** Its id, as etcdctl takes it. */
+  async id(): Promise<string> {
+    return BigInt(/"MemberID" : (\d+)/.exec(await this.ctl("endpoint", "status", "-w", "fields"))![1]!).toString(16);
+  }
+
   /** The real etcdctl against this member alone. @returns what it printed. @throws Error when it fails */
   ctl(...args: readonly string[]): Promise<string> {
     return this.ctlWith("", ...args);
