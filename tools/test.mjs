@@ -11,7 +11,7 @@
  */
 import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync } from "node:fs";
-import { join } from "node:path";
+import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Outcome, readReport } from "./test-outcome.mjs";
 
@@ -27,12 +27,16 @@ const accounts = [];
 
 /** The programs are built before any part that starts them: no test file needs to bundle them again. */
 const env = { ...process.env, OUR_ETCD: process.env.OUR_ETCD ?? join(project, "dist", "bin", "etcd") };
+/** Windows spells it otherwise. */
+const PATH = Object.keys(env).find((name) => name.toUpperCase() === "PATH") ?? "PATH";
 // node reads these authorities at each of the thousands of starts, some 40 ms a time, and no test asks anybody outside
 delete env.NODE_EXTRA_CA_CERTS;
 // the labs of whoever runs the tests may have another API server: those of the tests have ours
 delete env.KUBE_APISERVER;
 // kubectl, real members and the type checker are Go programs that live briefly: with fewer collections they take a sixth less
 env.GOGC ??= "300";
+// oxlint starts its type checker by name
+env[PATH] = [join(project, "test", "node_modules", ".bin"), env[PATH]].join(delimiter);
 // hundreds of members sync their disks: a fifth of the time, which tells nothing that a killed process would not
 const MEMORY = "/dev/shm";
 const MEMORY_WANTED = 8 * 1024 ** 3;

@@ -55,5 +55,5 @@ function writeList(differing: readonly Snippet[]): void {
   });
   const before = readFileSync(file, "utf8").split(/^export const differences.*/m)[0]!;
   writeFileSync(file, `${before}export const differences: readonly Difference[] = [\n${lines.join("")}];\n`);
-  execFileSync("npx", ["oxfmt", file]);
+  execFileSync("npm", ["run", "format", "--", file]);
 }
