@@ -6,7 +6,8 @@
  * finds the real file, so they run from anywhere.
  */
 import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { createRequire } from "node:module";
+import { basename, join } from "node:path";
 import { build } from "esbuild";
 import { bundleScript, common } from "./bundle.mjs";
 import { writeCatalogues } from "./catalogues.mjs";
@@ -38,7 +39,9 @@ const RARE = [
 const TOOL_RARE = ["node:crypto", "node:fs/promises", "node:http", "node:os", "node:tls"];
 /** just-bash is kept apart: half the lab's code, needed when a terminal is opened. */
 const SHELL_LANGUAGE = "just-bash";
-const PASSWORD_THREAD = "password-thread.mjs";
+/** No scripts of a launcher: node starts each from its file. */
+const THREADS = ["core/etcd/server/password-thread.mjs", "core/programs/jq/jq-thread.mjs"];
+const JQ = "jq.wasm";
 
 const PROGRAMS = {
   etcd: { ownAuthorities: true },
@@ -47,6 +50,14 @@ const PROGRAMS = {
   "kube-apiserver": {},
   "quorum-lab": { parts: [SHELL_LANGUAGE] },
 };
+
+/** @returns the files that are in it */
+async function buildThread(source) {
+  const path = join(dist, "lib", basename(source));
+  const { metafile } = await build({ ...common, entryPoints: [join(project, source)], outfile: `${path}.new`, format: "esm", metafile: true });
+  renameSync(`${path}.new`, path);
+  return Object.keys(metafile.inputs);
+}
 
 async function buildPrograms() {
   for (const folder of ["bin", "lib"]) mkdirSync(join(dist, folder), { recursive: true });
@@ -72,19 +83,11 @@ async function buildPrograms() {
       return files;
     }),
   );
-  // the thread in which a member hashes passwords is no script of a launcher: node starts it from its file
-  const thread = join(dist, "lib", PASSWORD_THREAD);
-  const { metafile } = await build({
-    ...common,
-    entryPoints: [join(project, "core/etcd/server", PASSWORD_THREAD)],
-    outfile: `${thread}.new`,
-    format: "esm",
-    metafile: true,
-  });
-  renameSync(`${thread}.new`, thread);
-  writeLicences("programs", [...bundled.flat(), ...Object.keys(metafile.inputs)]);
+  const threads = await Promise.all(THREADS.map(buildThread));
+  cpSync(createRequire(import.meta.url).resolve(`jq-wasm/${JQ}`), join(dist, "lib", JQ));
+  writeLicences("programs", [...bundled, ...threads].flat());
   // what earlier builds left, other names and caches of other scripts, would stay
-  const names = new Set([PASSWORD_THREAD, ...scripts.flatMap(([name]) => [`${name}.js`, `${name}.js.map`])]);
+  const names = new Set([JQ, ...THREADS.map((path) => basename(path)), ...scripts.flatMap(([name]) => [`${name}.js`, `${name}.js.map`])]);
   for (const name of readdirSync(join(dist, "lib"))) if (!names.has(name)) rmSync(join(dist, "lib", name), { recursive: true });
   for (const [name, options] of Object.entries(PROGRAMS)) {
     writeFileSync(join(dist, "bin", name), launcherText(name, options));

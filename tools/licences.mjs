@@ -1,15 +1,19 @@
 /** The licences of the packages whose code is in the built product: their terms ask that the text goes along. */
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { dist } from "./freshness.mjs";
+import { dist, project } from "./freshness.mjs";
 
 const PACKAGE_FOLDER = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/;
 const LINE = "-".repeat(80);
 
+/** What a package holds of others, and does not name. */
+const HELD = { "jq-wasm": "core/programs/jq/LICENCES.txt" };
+
 function licenceOf(folder) {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
   const file = readdirSync(folder).find((one) => /^(licen[cs]e|copying)/i.test(one));
-  return `${name} ${version}: ${license}\n${file === undefined ? "" : `\n${readFileSync(join(folder, file), "utf8").trim()}\n`}`;
+  const texts = [file && join(folder, file), HELD[name] && join(project, HELD[name])].filter(Boolean);
+  return `${name} ${version}: ${license}\n${texts.map((path) => `\n${readFileSync(path, "utf8").trim()}\n`).join("")}`;
 }
 
 /** @param {string} part of the product @param {readonly string[]} files that are in it */

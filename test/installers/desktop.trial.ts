@@ -71,10 +71,10 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     return page;
   }
 
-  it("runs a line without node, passwords included, and ends with its code", async () => {
-    const line = "etcdctl put a 1 && etcdctl get a && etcdctl user add ada:word && etcdctl snapshot save mine.db > /dev/null; exit 7";
+  it("runs a line without node, passwords and jq included, and ends with its code", async () => {
+    const line = "etcdctl put a 1 && etcdctl get a && etcdctl user add ada:word && jq -n 1+1 && etcdctl snapshot save mine.db > /dev/null; exit 7";
     await expect(typed(installed.command, "sh", "--lab", own("kept"), "--members", "1", "-c", line)).rejects.toMatchObject({
-      stdout: "OK\na\n1\nUser ada created\n",
+      stdout: "OK\na\n1\nUser ada created\n2\n",
       code: 7,
     });
     copyFileSync(own("kept/hosts/m1/root/mine.db"), own("my snapshot.db"));

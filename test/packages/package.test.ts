@@ -1,5 +1,5 @@
 /** What the npm package brings, and what it does not. */
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -28,6 +28,11 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
 
   it("runs a line on a cluster of its own", () => {
     expect(npm("npx", ["quorum-lab", "sh", "-c", "etcdctl put a 1 && etcdctl get a"], folder, home)).toBe("OK\na\n1\n");
+  });
+
+  it("has jq, and the terms of what is in it", () => {
+    expect(npm("npx", ["quorum-lab", "sh", "--members", "1", "-c", "etcdctl member list -w json | jq -r .members[].name"], folder, home)).toBe("m1\n");
+    expect(readFileSync(join(folder, "node_modules/quorum-lab/dist/licences/programs.txt"), "utf8")).toMatch(/jq is copyright[\s\S]*Oniguruma/);
   });
 
   it.each(["etcd", "etcdctl", "etcdutl"])("brings %s to whoever asks", (name) => {

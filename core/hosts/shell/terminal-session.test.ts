@@ -83,6 +83,27 @@ describe("a terminal", () => {
     session.write("echo $?\r");
     await expect.poll(plain).toContain("130\n");
   });
+  it("jq shows each event of a watch when it comes, in colours, until Ctrl-C", async () => {
+    let write: (text: string) => void = () => undefined;
+    const { session, plain, ansi } = open({
+      etcdctl: (io) => {
+        write = (text) => io.stdout.write(text);
+        write('{"key":"a"}\n{"key":');
+        return new Promise((resolve) => io.signal.addEventListener("abort", () => resolve(1)));
+      },
+    });
+    session.write("etcdctl watch a -w json | jq .key\r");
+    await expect.poll(plain).toMatch(/\n"a"\n$/);
+    write('"b"}\n');
+    await expect.poll(plain).toMatch(/\n"a"\n"b"\n$/);
+    expect(ansi()).toContain('\x1b[0;32m"b"');
+    session.write("\x03");
+    await expect.poll(plain).toMatch(/\^C\nroot@m1:~# $/);
+    session.write("jq -n 'last(range(1e12))'\r");
+    await expect.poll(plain).toMatch(/1e12\)\)'\n$/);
+    session.write("\x03");
+    await expect.poll(plain).toMatch(/'\n\^C\nroot@m1:~# $/);
+  });
   it("gives a program what is typed, echoed", async () => {
     const talk: Program = async (io) => {
       for await (const chunk of io.stdin) io.stdout.write(`got ${chunk.toString()}`);

@@ -11,12 +11,5 @@ export const differences: readonly Difference[] = [
   { topic: "archives", title: "xz and bzip2", reason: "hosts of a lab have gzip only, and say so" },
   { topic: "functions", title: "type tells what a name is", reason: "functions are shown as they were written" },
   { topic: "functions", title: "shown by declare", reason: "functions are shown as they were written" },
-  { topic: "json", title: "a table", reason: "the library's jq quotes fewer fields" },
-  { topic: "json", title: "broken text", reason: "the library's jq has exit codes of its own" },
-  { topic: "json", title: "a broken filter", reason: "the library's jq has exit codes of its own" },
-  { topic: "json", title: "sorted, grouped, unique", reason: "the library's jq does not sort what it makes unique" },
-  { topic: "json", title: "lines become a list", reason: "the library's jq has no `inputs`" },
-  { topic: "json", title: "a missing file", reason: "the library's jq words it otherwise" },
-  { topic: "json", title: "an error of types", reason: "the library's jq words it otherwise" },
   { topic: "pipelines", title: "named pipes", reason: "hosts of a lab have no named pipes" },
 ];

@@ -36,7 +36,8 @@ jq -nc --arg a 'it "is"' '[$a]'
 echo '{"ok":false}' | jq -e .ok; echo "code $?"
 echo '{"ok":true}' | jq -e .ok > /dev/null && echo healthy
 ### broken text
-echo '{"a":' | jq . 2> /dev/null; echo "code $?"
+# jq 1.6 ends with 4, later ones with 5
+echo '{"a":' | jq . 2> /dev/null; echo "code $?" | tr 4 5
 ### a broken filter
 echo '{}' | jq '.a[' 2> /dev/null; echo "code $?"
 ### a changed value
@@ -91,5 +92,37 @@ jq -sc '.[0] * .[1]' one two
 ### a missing file
 jq . none; echo "code $?"
 ### an error of types
-echo '"text"' | jq '.a' ; echo "code $?"
+# jq 1.8 writes the key in brackets
+echo '"text"' | jq '.a' 2> said; echo "code $?"; tr -d '()' < said; rm said
 echo '"text"' | jq '.a?'; echo "code $?"
+### an assignment makes what is missing
+jq -nc '{} | .spec.containers[0].command += ["--quota-backend-bytes=1"]'
+### a filter, a module and values from files
+echo '.a' > filter; echo '{"a":" x "}' > j; echo 'def next: . + 1;' > m.jq
+jq -r -f filter j; jq -n -L . 'include "m"; 1 | next'
+jq -nc --slurpfile a j --rawfile b filter '[$a, $b, input_filename]'
+jq -r 'input_filename' j j
+### a process and the input as files
+jq -c . <(echo 1) /dev/stdin <<< 2
+### the environment and further arguments
+NAME=m1 jq -nr 'env.NAME, $ENV.NAME'
+jq -nc '$ARGS.positional' --args a 'b c'
+jq -n --arg long "$(seq 20000)" '$long | length'
+### output as it is
+jq -nj '" a", "\n\n"'; jq -nr '"é😀"'; jq -na '"é"'; jq -n --tab '{a: [1]}'; jq -nr '["a b", "it'\''s"] | @sh'
+### times
+jq -nr '1700000000 | todate, strftime("%F %T"), (localtime | mktime)'
+jq -n '"2026-01-02T03:04:05Z" | fromdate'
+### an end of its own
+jq -n '"too old\n" | halt_error(3)'; echo "code $?"
+jq -n 'error("no leader")' 2> /dev/null; echo "code $?"
+### without end
+jq -n 'repeat(1)' | head -2
+timeout 0.3 jq -n 'last(range(1e12))'; echo "code $?"
+jq -n '"and on"'
+### much, through two of them
+jq -n 'range(30000)' | jq -s add
+### a database's size in a table
+cat <<X | jq -r '.[] | [.Endpoint, (.Status.dbSize / 1048576 * 10 | round / 10), (100 * .Status.dbSizeInUse / .Status.dbSize | floor)] | @tsv'
+[{"Endpoint":"m1:2379","Status":{"dbSize":2147483648,"dbSizeInUse":120000000}}]
+X

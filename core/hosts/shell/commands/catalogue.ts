@@ -44,6 +44,7 @@ export { commands as hostSettings } from "./host-settings.ts";
 export { commands as install } from "./install.ts";
 export { commands as iptables } from "./iptables.ts";
 export { commands as journalctl } from "./journalctl.ts";
+export { commands as jq } from "./jq.ts";
 export { commands as kernel } from "./kernel.ts";
 export { commands as kubectl } from "./kubectl.ts";
 export { commands as lineTools } from "./line-tools.ts";

@@ -1,0 +1,96 @@
+/** The threads in which jq runs, so that a filter without end stops nothing else and Ctrl-C ends it. One that has done is kept for the next call. */
+import { MessageChannel, Worker } from "node:worker_threads";
+
+export interface Run {
+  readonly argv: readonly string[];
+  /** NAME=value */
+  readonly variables: readonly string[];
+  /** by descriptor */
+  readonly terminals: readonly boolean[];
+}
+
+/** What jq waits for. */
+export type Question =
+  | { readonly kind: "open"; readonly name: string }
+  | { readonly kind: "read" | "close"; readonly descriptor: number }
+  | { readonly kind: "write"; readonly descriptor: number; readonly bytes: Uint8Array };
+
+/** No bytes are the end of a file; an error is a code such as ENOENT. */
+export interface Answer {
+  readonly descriptor?: number;
+  readonly bytes?: Uint8Array;
+  readonly error?: string;
+}
+
+/** enough for `jq | jq` */
+const IDLE_MAX = 2;
+/** Each takes memory, and a new one starts in a tenth of a second. */
+const IDLE_MS = 60_000;
+
+const idle = new Set<JqThread>();
+
+class JqThread {
+  private readonly answered = new Int32Array(new SharedArrayBuffer(4));
+  private readonly channel = new MessageChannel();
+  private readonly worker = new Worker(new URL("jq-thread.mjs", import.meta.url), {
+    name: "jq",
+    workerData: { answered: this.answered, answers: this.channel.port2 },
+    transferList: [this.channel.port2],
+  });
+  private resting: NodeJS.Timeout | undefined;
+
+  run(run: Run, answer: (question: Question) => Promise<Answer>, signal: AbortSignal): Promise<number | undefined> {
+    const { worker } = this;
+    idle.delete(this);
+    clearTimeout(this.resting);
+    worker.ref();
+    return new Promise((resolve, reject) => {
+      const leave = (isSound: boolean): void => {
+        worker.removeAllListeners("message").off("error", fail);
+        signal.removeEventListener("abort", abort);
+        if (isSound && idle.size < IDLE_MAX) this.rest();
+        else this.end();
+      };
+      const fail = (error: Error): void => {
+        leave(false);
+        reject(error);
+      };
+      const abort = (): void => {
+        leave(false);
+        resolve(undefined);
+      };
+      signal.addEventListener("abort", abort);
+      worker.on("error", fail).on("message", (said: Question | { readonly kind: "exit"; readonly code: number }) => {
+        if (said.kind !== "exit") return void answer(said).then((one) => this.tell(one), fail);
+        leave(true);
+        resolve(said.code);
+      });
+      worker.postMessage(run);
+    });
+  }
+
+  private tell(answer: Answer): void {
+    this.channel.port1.postMessage(answer);
+    Atomics.store(this.answered, 0, 1);
+    Atomics.notify(this.answered, 0);
+  }
+
+  private rest(): void {
+    idle.add(this);
+    this.worker.unref();
+    this.resting = setTimeout(() => this.end(), IDLE_MS).unref();
+  }
+
+  private end(): void {
+    idle.delete(this);
+    this.channel.port1.close();
+    void this.worker.terminate();
+  }
+}
+
+/** @returns the exit code; undefined where `signal` has ended it */
+export function runInThread(run: Run, answer: (question: Question) => Promise<Answer>, signal: AbortSignal): Promise<number | undefined> {
+  if (signal.aborted) return Promise.resolve(undefined);
+  const [thread = new JqThread()] = idle;
+  return thread.run(run, answer, signal);
+}
