@@ -143,7 +143,7 @@ export class LabHostMachine implements ShellHost {
     });
     this.memberLog = options.plan.flavour === "kubeadm" ? new Journal(join(folder, "journal", `${own.host}.etcd.jsonl`), clock) : this.journal;
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
-    this.parts = new HostParts(own.host, this.files, this.services, this.kubeadm?.runtime);
+    this.parts = new HostParts(own.host, this.services, this.kubeadm);
     this.way = accessOf(own, this.unitSettings(), this.files);
     this.bare = options.plan.spare && !this.services.has("etcd.service");
   }

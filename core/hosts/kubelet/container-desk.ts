@@ -1,10 +1,19 @@
 /** The container runtime as a shell sees it: crictl's rows, logs, and the host as it looks from inside a container. */
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
-import { ContainerError, type ContainerDesk, type ContainerLogLine, type ContainerRow, type ImageRow, type PodRow } from "../shell/containers.ts";
+import {
+  ContainerError,
+  type ContainerDesk,
+  type ContainerLogLine,
+  type ContainerRow,
+  type ImageRow,
+  type ManifestPlaces,
+  type PodRow,
+} from "../shell/containers.ts";
 import type { ProgramIo } from "../../programs/program.ts";
 import { type ProcessRow, type ServiceDesk, type ShellHost, UnitError } from "../shell/world.ts";
 import type { Container, ContainerRuntime, Sandbox } from "./container-runtime.ts";
 import { APISERVER_IMAGE, environmentOf, etcdImage, imageNamed, PAUSE_IMAGE } from "./images.ts";
+import type { Manifests } from "./manifests.ts";
 import { VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
 
 /** What of its host a container shares: its network and its processes' table, as far as they are its own. */
@@ -28,7 +37,12 @@ export class LabContainerDesk implements ContainerDesk {
   constructor(
     private readonly runtime: ContainerRuntime,
     private readonly host: ContainerHost,
+    private readonly manifests: Manifests,
   ) {}
+
+  manifestOf(pod: string): ManifestPlaces {
+    return this.manifests.placesOf(pod);
+  }
 
   containers(): readonly ContainerRow[] {
     return this.runtime.containers.map(rowOf);

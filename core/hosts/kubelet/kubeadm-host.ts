@@ -1,31 +1,22 @@
-/**
- * What a kubeadm host has beside a systemd one's: its container runtime, its kubelet, and the member as a static pod. A lab stops such a
- * member as people do it, by moving its manifest out of the folder that the kubelet watches: a stopped container would be started again
- * at once. It goes to /etc/kubernetes, not to /tmp, which a reboot empties, nor beside itself, where the kubelet reads every file.
- */
-import { existsSync, readFileSync, renameSync } from "node:fs";
+/** What a kubeadm host has beside a systemd one's: its container runtime, its kubelet, and the member as a static pod. */
+import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
-import { type ShellWorld, UnitError } from "../shell/world.ts";
+import type { ShellWorld } from "../shell/world.ts";
 import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-launch.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService } from "../units/service-runner.ts";
 import { type ContainerHost, LabContainerDesk } from "./container-desk.ts";
 import { ContainerRuntime, type RuntimeOptions, type StartInContainer } from "./container-runtime.ts";
-import { KUBELET_CONFIG } from "../../programs/kubeadm/files/kubelet.ts";
-import { manifestPath } from "../../programs/kubeadm/files/manifests.ts";
 import { Packages } from "../shell/packages.ts";
 import { Kubelet } from "./kubelet.ts";
-import { folderIn, readConfig } from "./settings.ts";
+import { Manifests } from "./manifests.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { probeFrom } from "./probe-call.ts";
 import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
 import { watchFolder } from "./watch-folder.ts";
 
-const ETCD_MANIFEST = manifestPath("etcd");
-/** Where the manifest of a member waits that is not to run. */
-const PARKED = "/etc/kubernetes/etcd.yaml";
 /** How long a start or a stop is waited for. */
 const WAIT_MS = 45_000;
 const POLL_MS = 50;
@@ -47,6 +38,7 @@ export interface KubeadmHostOptions {
 
 export class KubeadmHost {
   readonly runtime: ContainerRuntime;
+  readonly manifests: Manifests;
   readonly desk: LabContainerDesk;
 
   constructor(private readonly options: KubeadmHostOptions) {
@@ -58,7 +50,8 @@ export class KubeadmHost {
       onLine: options.onLine,
       onChange: options.onChange,
     });
-    this.desk = new LabContainerDesk(this.runtime, host);
+    this.manifests = new Manifests(tree, () => options.runs("kubelet"));
+    this.desk = new LabContainerDesk(this.runtime, host, this.manifests);
   }
 
   /** The kubelet as its unit starts it. */
@@ -101,25 +94,14 @@ export class KubeadmHost {
 
   /** @throws UnitError where nobody would see it */
   async stopMember(): Promise<void> {
-    const { tree, memberRuns } = this.options;
-    const manifest = this.manifest();
-    if (existsSync(tree.real(manifest))) {
-      this.needsKubelet();
-      renameSync(tree.real(manifest), tree.real(PARKED));
-    }
-    await this.until(() => !memberRuns());
+    this.manifests.park("etcd");
+    await this.until(() => !this.options.memberRuns());
   }
 
   /** @throws UnitError */
   async startMember(): Promise<void> {
-    const { tree, memberRuns } = this.options;
-    this.needsKubelet();
-    const manifest = this.manifest();
-    if (!existsSync(tree.real(manifest))) {
-      if (!existsSync(tree.real(PARKED))) throw new UnitError(1, `there is neither ${manifest} nor ${PARKED} on this host`);
-      renameSync(tree.real(PARKED), tree.real(manifest));
-    }
-    await this.until(memberRuns);
+    this.manifests.bringBack("etcd");
+    await this.until(this.options.memberRuns);
   }
 
   async close(graceMs: number): Promise<void> {
@@ -131,30 +113,15 @@ export class KubeadmHost {
     await this.runtime.stopAll(0);
   }
 
-  private needsKubelet(): void {
-    if (!this.options.runs("kubelet")) throw new UnitError(1, "kubelet does not run on this host: nobody would see that the manifest was moved");
-  }
-
   private async until(holds: () => boolean): Promise<void> {
     const { clock } = this.options;
     const deadline = clock.monotonic() + WAIT_MS;
     while (!holds() && clock.monotonic() < deadline) await new Promise<void>((resolve) => clock.after(POLL_MS, resolve));
   }
 
-  private manifest(): string {
-    const { tree } = this.options;
-    let folder = posix.dirname(ETCD_MANIFEST);
-    try {
-      folder = folderIn(readConfig(readFileSync(tree.real(KUBELET_CONFIG), "utf8"))) || folder;
-    } catch {
-      // a kubelet without a configuration does not start, which its journal says
-    }
-    return `${folder}/${posix.basename(ETCD_MANIFEST)}`;
-  }
-
   private member(): { readonly command: readonly string[]; readonly env: Readonly<Record<string, string>>; readonly tree: MountedTree } | undefined {
     const { tree, host } = this.options;
-    const file = [this.manifest(), PARKED].find((one) => existsSync(tree.real(one)));
+    const file = this.manifests.find("etcd")?.path;
     if (file === undefined) return undefined;
     let pod: StaticPod;
     try {

@@ -51,12 +51,19 @@ export class ContainerError extends Error {
   readonly code = "shell.container";
 }
 
+/** Where a static pod's manifest lies while it is to run, and while it is not. */
+export interface ManifestPlaces {
+  readonly watched: string;
+  readonly parked: string;
+}
+
 /** Containers are named by their whole id. @throws ContainerError */
 export interface ContainerDesk {
   /** newest first */
   containers(): readonly ContainerRow[];
   pods(): readonly PodRow[];
   images(): readonly ImageRow[];
+  manifestOf(pod: string): ManifestPlaces;
   /** as `crictl inspect` prints it */
   inspect(id: string): object;
   inspectPod(id: string): object;

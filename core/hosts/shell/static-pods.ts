@@ -2,8 +2,6 @@
 import type { ShellHost } from "./world.ts";
 import { existsSync, renameSync } from "../../ground/platform/rights/fs.ts";
 
-const FOLDER = "/etc/kubernetes/manifests";
-const PARK = "/etc/kubernetes";
 const WAIT_MS = 30_000;
 const POLL_MS = 100;
 
@@ -11,15 +9,15 @@ export type PodVerb = "start" | "stop" | "restart";
 
 /** @returns what is wrong, where it could not be done */
 export async function turnStaticPod(host: ShellHost, pod: string, verb: PodVerb): Promise<string | undefined> {
-  const manifest = host.files.real(`${FOLDER}/${pod}.yaml`);
-  const parked = host.files.real(`${PARK}/${pod}.yaml`);
+  const places = host.containers!.manifestOf(pod);
+  const [manifest, parked] = [host.files.real(places.watched), host.files.real(places.parked)];
   if (verb !== "start" && existsSync(manifest)) {
     renameSync(manifest, parked);
     if (!(await until(() => !runs(host, pod)))) return `${pod} still runs: see journalctl -u kubelet`;
   }
   if (verb === "stop") return undefined;
   if (!existsSync(manifest)) {
-    if (!existsSync(parked)) return `there is neither ${FOLDER}/${pod}.yaml nor ${PARK}/${pod}.yaml`;
+    if (!existsSync(parked)) return `there is neither ${places.watched} nor ${places.parked}`;
     renameSync(parked, manifest);
   }
   return (await whenReady(host, pod)) ? undefined : `${pod} is not ready yet: see crictl ps -a and journalctl -u kubelet`;

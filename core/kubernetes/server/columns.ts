@@ -1,6 +1,6 @@
 /** A column of a Table, and the two that nearly all kinds have. */
 import type { KubeObject } from "../schema/index.ts";
-import { age } from "./durations.ts";
+import { age } from "../schema/durations.ts";
 
 /** One column: its name, what stands in it, and whether only -o wide shows it. */
 export interface Column {

@@ -1,5 +1,5 @@
 /** additionalPrinterColumns of custom resources (apiextensions-apiserver pkg/registry/customresource/tableconvertor). */
-import { age } from "./durations.ts";
+import { age } from "../schema/durations.ts";
 import { isMap, type JsonMap } from "./kube-object.ts";
 import { AGE, type Column } from "./columns.ts";
 

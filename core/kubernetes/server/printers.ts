@@ -1,6 +1,6 @@
 /** The columns of each built-in kind, as `kubectl get` prints them (kubernetes pkg/printers/internalversion/printers.go). */
 import type { KubeObject } from "../schema/index.ts";
-import { age, humanDuration } from "./durations.ts";
+import { age, humanDuration } from "../schema/durations.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "./kube-object.ts";
 import { labelSelectorText, selectorOf } from "./selectors.ts";
 import { AGE, type Column, NAME } from "./columns.ts";

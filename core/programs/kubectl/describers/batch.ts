@@ -1,6 +1,7 @@
 /** Jobs, and those that start them by a timetable. */
+import { humanDuration } from "../../../kubernetes/schema/durations.ts";
 import { at, type Json, mapsAt, numberAt, textAt } from "../objects/json.ts";
-import { controllerOf, type Describer, duration, type Page, selectorText, timeText } from "./page.ts";
+import { controllerOf, type Describer, type Page, selectorText, timeText } from "./page.ts";
 import { describeTemplate } from "./pod.ts";
 
 const go = (value: unknown): string => (value === true ? "True" : "False");
@@ -28,7 +29,7 @@ export const describeJob: Describer = async (page, info, session) => {
   const [started, completed] = [text("status.startTime"), text("status.completionTime")];
   if (started !== "") page.line(0, "Start Time:", timeText(started));
   if (completed !== "") page.line(0, "Completed At:", timeText(completed));
-  if (started !== "" && completed !== "") page.line(0, "Duration:", duration(Math.floor((Date.parse(completed) - Date.parse(started)) / 1000)));
+  if (started !== "" && completed !== "") page.line(0, "Duration:", humanDuration(Math.floor((Date.parse(completed) - Date.parse(started)) / 1000)));
   if (at(object, "spec.activeDeadlineSeconds") !== undefined) page.line(0, "Active Deadline Seconds:", `${text("spec.activeDeadlineSeconds")}s`);
   const count = (field: string): number => numberAt(object, `status.${field}`);
   const ready = at(object, "status.ready") === undefined ? "" : ` (${count("ready")} Ready)`;

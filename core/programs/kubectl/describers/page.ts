@@ -1,4 +1,5 @@
 /** The page that a describer writes: lines of cells, indented by levels, and the parts that nearly all pages have (kubectl pkg/describe). */
+import { humanDuration } from "../../../kubernetes/schema/durations.ts";
 import { pathOf } from "../connection/discovery.ts";
 import type { Info } from "../objects/infos.ts";
 import { isObject, mapsAt, numberAt, textAt, textOf } from "../objects/json.ts";
@@ -119,18 +120,7 @@ export function timeText(time: string): string {
 /** How long ago, as kubectl prints ages. */
 export function ago(time: string): string {
   const seconds = Math.max(0, Math.floor((Date.now() - Date.parse(time)) / 1000));
-  return Number.isNaN(seconds) ? "<unknown>" : duration(seconds);
-}
-
-/** apimachinery's duration.HumanDuration */
-export function duration(seconds: number): string {
-  const [minutes, hours, days] = [Math.floor(seconds / 60), Math.floor(seconds / 3600), Math.floor(seconds / 86_400)];
-  if (seconds < 120) return `${seconds}s`;
-  if (minutes < 10) return seconds % 60 === 0 ? `${minutes}m` : `${minutes}m${seconds % 60}s`;
-  if (minutes < 180) return `${minutes}m`;
-  if (hours < 8) return minutes % 60 === 0 ? `${hours}h` : `${hours}h${minutes % 60}m`;
-  if (hours < 48) return `${hours}h`;
-  return hours < 192 && hours % 24 !== 0 ? `${days}d${hours % 24}h` : `${days}d`;
+  return Number.isNaN(seconds) ? "<unknown>" : humanDuration(seconds);
 }
 
 /** "<none>", "Deployment/web" */

@@ -1,7 +1,7 @@
 /** `kubectl events`: what has happened, the oldest first. */
+import { age } from "../../../kubernetes/schema/durations.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
-import { duration } from "../describers/page.ts";
 import { KubectlError } from "../failures.ts";
 import { type Json, mapsAt, textAt } from "../objects/json.ts";
 import { tableText } from "../output/tabwriter.ts";
@@ -10,8 +10,6 @@ import { ALL_NAMESPACES_FLAG } from "./flags.ts";
 
 const firstSeen = (event: Json): string => textAt(event, "eventTime") || textAt(event, "firstTimestamp");
 const lastSeen = (event: Json): string => textAt(event, "series.lastObservedTime") || textAt(event, "lastTimestamp") || firstSeen(event);
-
-const age = (since: string, now: number): string => (since === "" ? "<unknown>" : duration(Math.floor((now - Date.parse(since)) / 1000)));
 
 function seen(event: Json, now: number): string {
   const times = Number(textAt(event, "series.count") || textAt(event, "count"));
