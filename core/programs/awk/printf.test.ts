@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { exponential, fixed, general } from "./number-format.ts";
+import { exponential, fixed, general } from "../text/number-format.ts";
 import { FormatFault, formatted } from "./printf.ts";
 
 const print = (format: string, ...values: (string | number)[]): string => formatted(format, values, String);

@@ -1,6 +1,6 @@
 /** printf and sprintf. */
 import { lengthOf } from "./characters.ts";
-import { exponential, fixed, general } from "./number-format.ts";
+import { exponential, fixed, general } from "../text/number-format.ts";
 import { textOfBytes } from "./bytes.ts";
 import { nameOf, numberOf, type Value } from "./values.ts";
 

@@ -1,5 +1,5 @@
 /** What a variable can hold, and how it is read as a number, as text and as a truth. */
-import { general } from "./number-format.ts";
+import { general } from "../text/number-format.ts";
 
 /** Text from outside that looks like a number: it compares as one, and prints as it came. */
 class NumericText {

@@ -5,6 +5,7 @@
 import { ExitError } from "../cobra/command.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { dgst, rand } from "./digest.ts";
+import { ENC_CIPHERS, enc } from "./enc.ts";
 import { ecparam, genpkey, genrsa } from "./generate.ts";
 import { ec, pkey, rsa } from "./key-tools.ts";
 import { DIGESTS, OpensslError, OpensslHelp } from "./options.ts";
@@ -29,6 +30,7 @@ const COMMANDS: Readonly<Record<string, (io: ProgramIo, argv: readonly string[])
   x509,
   verify,
   dgst,
+  enc,
   s_client: sClient,
   rand,
   version,
@@ -40,6 +42,7 @@ export const openssl: Program = async (io) => {
   if (command === undefined) {
     // "openssl sha256" is short for "openssl dgst -sha256"
     if (DIGESTS.split(" ").includes(name)) return openssl({ ...io, argv: ["dgst", `-${name}`, ...rest] });
+    if (name === "base64" || ENC_CIPHERS.includes(name)) return openssl({ ...io, argv: ["enc", `-${name}`, ...rest] });
     const known = `ere there are ${Object.keys(COMMANDS).join(", ")}.\n`;
     io.stderr.write(name === "help" ? `H${known}` : `Invalid command '${name}'; h${known}`);
     return name === "help" ? 0 : 1;

@@ -1,16 +1,24 @@
-/** The words that lock a private key: from where -passin and -passout say, or asked for. */
+/** The words that lock a private key or a file: from where -passin and -passout say, or asked for. */
 import { ExitError } from "../cobra/command.ts";
 import { askPassword } from "../password-prompt.ts";
 import type { ProgramIo } from "../program.ts";
 import { OpensslError } from "./options.ts";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
 
-/** @param source as openssl's options name it: pass:WORDS, env:NAME, file:PATH or stdin */
+/** @param source as openssl's options name it: pass:WORDS, env:NAME or file:PATH */
 function passPhraseFrom(io: ProgramIo, source: string): string {
   const [, kind = "", rest = ""] = /^(pass|env|file):(.*)$/s.exec(source) ?? [];
-  const words = kind === "pass" ? rest : kind === "env" ? io.env[rest] : kind === "file" ? readFileSync(io.path(rest), "utf8").split(/\r?\n/)[0] : undefined;
+  const words = kind === "pass" ? rest : kind === "env" ? io.env[rest] : kind === "file" ? firstLineOf(io, rest) : undefined;
   if (words === undefined) throw new OpensslError(`Invalid password argument, starting with "${source.slice(0, 5)}"\nError getting passwords`);
   return words;
+}
+
+function firstLineOf(io: ProgramIo, file: string): string {
+  try {
+    return readFileSync(io.path(file), "utf8").split(/\r?\n/)[0]!;
+  } catch {
+    throw new OpensslError(`Can't open file ${file}\nError getting password`);
+  }
 }
 
 /** Prompts go beside what may be written to a pipe. */
@@ -37,5 +45,15 @@ export async function lockingPhrase(io: ProgramIo, source: string | undefined): 
   const first = await ask(io, "Enter PEM pass phrase:");
   if (first.length < LEAST) throw new OpensslError("Error writing key: the pass phrase must have at least 4 characters");
   if ((await ask(io, "Verifying - Enter PEM pass phrase:")) !== first) throw new OpensslError("Verify failure\nError writing key");
+  return first;
+}
+
+/** For `enc`. */
+export async function encryptionPassword(io: ProgramIo, source: string | undefined, cipher: string, opens: boolean): Promise<string> {
+  if (source !== undefined) return passPhraseFrom(io, source);
+  const prompt = `enter ${cipher.toUpperCase()} ${opens ? "de" : "en"}cryption password:`;
+  const first = await ask(io, prompt);
+  if (first === "") throw new OpensslError("bad password read");
+  if (!opens && (await ask(io, `Verifying - ${prompt}`)) !== first) throw new OpensslError("Verify failure\nbad password read");
   return first;
 }

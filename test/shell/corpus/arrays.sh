@@ -101,3 +101,25 @@ for f in "${files[@]}"; do echo "$f"; done
 ### PIPESTATUS is an array
 true | false | (exit 3)
 echo "${PIPESTATUS[@]}"
+### a list is given back through a reference
+members() { local -n out=$1; out=(m1 "m 2"); out+=(m3); }
+members list; printf '<%s>' "${list[@]}"; echo
+sizes() { local -n into=$1; into=([m1]=5); into[m2]=9; echo "${#into[@]} ${into[m1]}"; }
+declare -A by; sizes by; echo "${by[m2]} ${by@a}"
+lines() { local -n to=$1; mapfile -t to <<< $'a\nb'; read -ra to <<< "${to[*]} c"; }
+lines got; declare -p got
+### a reference is pointed elsewhere, shown and taken away
+a=1 b=2; declare -n r=a; declare -n r=b; echo "$a $b $r ${!r}"; declare -p r
+export r; printenv b
+unset r; echo "${b-gone} ${!r}"; unset -n r; echo "${r-gone}"
+declare -n each; c=3; for each in a c; do each=x$each; done; echo "$a $c"
+f() { local -rn fixed=$1; echo "$fixed"; }; f a; a=4; echo $a
+### an empty list under set -u
+set -u; e=(); n() { echo $#; }; n "${e[@]+"${e[@]}"}"; n ${e[@]+"${e[@]}"}; n "${e[@]:+x}"; n "${e[*]:+x}"; n "${e[@]:-}"; n "${@:+x}"; n "${@+x}" ""; n "a${e[@]:+x}"
+e=(a ""); n "${e[@]+"${e[@]}"}"; e=(""); n "${e[@]:+x}"; n "${none[@]+x}" "${none+x}"
+### endpoints made of names
+a=(m1 m2 m3); echo "${a[@]/#/https://}" "${a[@]/%/:2379}"; (IFS=,; echo "${a[*]}"); unset 'a[1]'; a=("${a[@]}"); echo ${!a[@]} "${a[-1]}"; b=("${a[@]:1}"); echo ${#b[@]}; e=(); set -u; echo "${e[@]+"${e[@]}"}" "${e[*]:-none}"; [[ " ${a[*]} " =~ " m3 " ]] && echo in
+### keys with blanks and brackets
+declare -A m; k='a b'; m[$k]=1; m["x]"]=2; ((m[c]++)); ((m[$k]+=2)); m[d]+=x; [[ -v m[c] ]] && echo has; [[ ${m[z]+_} ]] || echo not; unset "m[$k]"; unset 'm[c]'; for k in "${!m[@]}"; do echo "$k=${m[$k]}"; done | sort; declare -A u=([http://m1:2379]=up); e=http://m1:2379; echo ${u[$e]}; f() { local -A c; c[a]=1; echo ${#c[@]}; }; f; f
+### a list by its name
+a=(1 "2 3"); r='a[@]'; printf '<%s>' "${!r}"; n=a; eval "x=(\"\${$n[@]}\")"; echo ${#x[@]}; v=U; echo "${!v:-dflt}"; set -- p q; i=2; echo ${!i} ${!#} "${@: -1}" "${@:1:$#-1}" "${*:2}"; printf -v "$v" %s z; echo $U; declare "$v=w"; echo $U; read "$v" <<< y; echo $U

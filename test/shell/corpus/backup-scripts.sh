@@ -347,3 +347,18 @@ if ((have_mb < need_mb)); then
   exit 75
 fi
 echo never
+### locked by openssl enc
+echo secret > f; echo word > pw
+for how in '-aes-256-cbc -pbkdf2' '-aes256' '-aes-128-ctr -iter 5 -md sha512 -a'; do
+  openssl enc $how -nosalt -pass pass:x -in f | od -An -tx1
+  openssl enc $how -salt -pass file:pw < f | W=word openssl enc -d $how -pass env:W
+done
+echo U2FsdGVkX19CGj1NGA018gNwqudCNG8bCquwaFrAY5FTcbXz00OYvk47x6PmarA+ | openssl aes-256-cbc -d -a -pbkdf2 -k word
+echo U2FsdGVkX1+KNOWN | openssl aes-256-cbc -d -a -pbkdf2 -k x 2>&1 | head -1
+openssl enc -d -aes-256-cbc -pbkdf2 -k x -in script.sh; echo "code $?"
+seq 30 | openssl base64 | tee t; openssl base64 -d -in t | tail -1; seq 30 | openssl enc -base64 -A; echo
+openssl enc -aes256 -pbkdf2 -nosalt -k x -in f | openssl enc -d -aes256 -pbkdf2 -nosalt -k y 2>&1 >/dev/null | head -1
+### is the share mounted
+mkdir backup; mountpoint backup; echo $?; mountpoint -q / && echo root; mountpoint none; echo $?
+### how long it took, by TIMEFORMAT
+TIMEFORMAT='took %0R s, 100%%'; time true; TIMEFORMAT=%0lR; t=$( { time true; } 2>&1 ); echo $t; TIMEFORMAT=; time true

@@ -88,3 +88,16 @@ echo never
 ### exec of something missing
 exec none-such
 echo never
+### a template is filled by envsubst
+export A=1 E=é; B=2; echo 'a=$A b=${B} ${E} ${A:-x} $1 $constructor ü' | envsubst; echo '$A $E' | envsubst '${A}'; envsubst -v '$A,${B}'
+### compgen tells what there is
+ETCD_A=1; export ETCD_B=2; compgen -v ETCD_; compgen -e ETCD; f() { :; }; compgen -A function; compgen -W 'save status restore' -- s
+compgen -G '*.db' || echo none; touch 'a b.db'; compgen -G '*.db'; compgen -G x.db; echo $?; compgen -G 'a b.db'
+### sourced or run, and BASH_ENV
+cat > lib.sh <<'X'
+(return 0 2>/dev/null) && echo sourced || echo run
+[[ ${BASH_SOURCE[0]} != "$0" ]] && return 3
+X
+. ./lib.sh; echo $?; bash lib.sh; bash -n lib.sh; bash -euxo pipefail -c 'echo $0 $1' a b; sh -c 'echo ok'; BASH_ENV=./lib.sh bash -c : 
+### who and where one is
+getent passwd root | cut -d: -f1,3; id -gn root; getent hosts localhost > /dev/null; echo $?; [[ $EUID -eq $UID ]] && echo same; echo ${OSTYPE%%-*}; which -a nothing; echo $?

@@ -181,3 +181,5 @@ echo 1 > f; cp f{,.$(date -d 2026-01-02 +%F)}; ls; cp --suffix=.bak -b f f2; ech
 ln -s gone x; cat x; cp x y; echo "code $?"; find . -xtype l; test -L x && echo link; [ -e x ] || echo broken; chmod 600 x; echo "code $?"; ls; readlink -f x | sed 's,.*/,,'; touch x; ls; rm x; ls
 ### reading what is a folder, writing where is none
 mkdir d; sort d; cut -c1 d; head d; wc -l d; nl d; paste d; cp f d/e/f; echo "code $?"; tee d < /dev/null; echo "code $?"; base64 d; cat d; comm d d; split d; diff d none; echo "code $?"; truncate -s 0 d; echo "code $?"; mktemp d/none/XXX
+### folders behind links
+mkdir -p a/b; ln -s a/b l; cd l; basename "$PWD"; basename "$(pwd -P)"; cd ..; ls; cd nope || echo $?; cd -P l; cd ..; basename $PWD; CDPATH= cd "" && echo ok

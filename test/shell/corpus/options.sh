@@ -183,3 +183,10 @@ shopt -s expand_aliases
 alias show='LEVEL=3 sh -c "echo \$LEVEL"'
 show
 alias show
+### getopt puts options in order
+parse() { getopt -o hvd:k:: --long help,dir:,keep::,dry-run -n backup -- "$@"; echo "code $?"; }
+parse -d '/a b' rest --keep=3 -vh "it's"; parse --dr -k -k2 -- -x; parse -x; parse --dir; parse
+getopt ab: -a -b 1 c; getopt -T; echo "code $?"; getopt -o +a -- -a b -a; getopt -q -o a -- -b; echo "code $?"
+eval set -- "$(getopt -o '' -l dir: -- --dir "x'y" z)"; printf '<%s>' "$@"; echo
+### where set -e looks away
+set -e; f() { false; echo in; }; f || echo no; if f; then :; fi; x=$(f); echo $x; [ a = b ] && echo no; { false && true; }; ! f; false | true; g() { [ a = b ] && echo no; }; g; echo unreachable

@@ -65,3 +65,6 @@ printf '%+d % d %06.2f %-6d|\n' 5 5 3.14159 7
 echo -n a; echo -e '\x41\0102'; echo -E 'a\nb'; echo -nx
 ### echo stops at \c
 echo -e 'one\c two'; echo
+### halves are rounded to the even neighbour
+printf '%.0f %.0f %.1f %.1f %.0e %.2g %#g\n' 0.5 2.5 1.25 -0.75 2.5 0.125 1; printf '%.0f\n' 1e22
+seq -f '%.0f' 0.5 1 3; seq -f '%g' 999999 1000001; seq -f '%e' -1 0

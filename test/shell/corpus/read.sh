@@ -99,3 +99,5 @@ yes | { read -r a; read -r b; echo "$a$b"; }
 for n in 12 x; do
   if [ "$n" -eq "$n" ] 2> /dev/null; then echo "$n is a number"; else echo "$n is none"; fi
 done
+### last lines, fields and lists
+printf 'a\nb' > f; while IFS= read -r l || [[ -n $l ]]; do echo "<$l>"; done < f; while read -r -u3 l; do cat < /dev/null; echo $l; done 3< f; printf 'k=v=w\n' | { IFS== read -r k v; echo $v; }; IFS=: read a b <<< 'x:y:'; echo "$b"; read -r a b <<< '  x   y  z  '; echo "<$b>"; IFS=$'\n' read -d '' -ra L < f; echo ${#L[@]}; echo "$(<f)"; readarray -td, A < <(printf a,b); echo ${A[1]}

@@ -132,3 +132,5 @@ echo "code $?"
 mkdir d
 echo x > d
 echo "code $?"
+### swapped, closed and waited for
+{ echo o; echo e >&2; } 2>&1 >/dev/null | tr a-z A-Z; x=$({ echo o; echo e >&2; } 3>&1 1>&2 2>&3); echo $x; echo a &>> f; exec 3<> f; read -u3 l; echo $l; exec 3>&-; echo z >&3; echo $?; : > f; echo t > >(cat >> f); wait $!; cat f; echo x >/dev/stderr; echo y > /dev/fd/1; echo w > /proc/self/fd/1

@@ -113,3 +113,31 @@ set -u
 trap 'echo "cleanup $?"' EXIT
 echo "$missing"
 echo never
+### the line and the command of a failure
+trap 'echo "line $LINENO: $BASH_COMMAND"' ERR
+true | false
+x=$(false)
+[[ a == b ]]
+(( 0 ))
+f() {
+  return 1
+}
+f
+true |
+  false
+false > /dev/null
+### the line of a subshell that fails
+trap 'echo "line $LINENO"' ERR
+true
+( exit 1 )
+(
+  exit 1
+)
+### a pipe that fails in a function
+set -Eeuo pipefail; trap 'echo "failed: $BASH_COMMAND at $LINENO code $? in ${FUNCNAME[0]:-main} ${PIPESTATUS[*]}"' ERR
+f() {
+  true | false
+}
+f
+### a trap is kept in a variable
+f() { trap 'echo ret; trap - RETURN' RETURN; echo f; }; f; trap 'rc=$?; echo "exit $rc"; exit $rc' EXIT; trap '' HUP; trap -p HUP; old=$(trap -p EXIT); echo "${old:0:7}"; trap 'echo t; exit 143' SIGTERM SIGINT 3; kill $$; sleep 1

@@ -1,7 +1,8 @@
-/** df: how full the disk is. All hosts of a lab share this machine's. */
+/** df and mountpoint: how full the disk is, and where it is. All hosts of a lab share this machine's. */
 import { statfsSync } from "node:fs";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
+import { statOf } from "./own-path.ts";
 import { named } from "./quoted.ts";
 import { bytesOf, shortSize } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
@@ -107,4 +108,18 @@ function df(call: Tool): void {
 
 const SPEC = "a,all B,block-size: h,human-readable H,si i,inodes k l,local m output:: P,portability T,print-type t,type: x,exclude-type: sync no-sync";
 
-export const commands: Commands = { df: tool("df", SPEC, df) };
+const NO_MOUNTPOINT = 32;
+
+function mountpoint(call: Tool): number {
+  const { io, shell } = call;
+  const name = call.operand(0);
+  if (statOf(io, name) === undefined) {
+    if (!call.has("q")) call.fail(`${name}: No such file or directory`);
+    return 1;
+  }
+  const is = shell.fileSystem.resolvePath(io.cwd, name) === "/";
+  if (!call.has("q")) io.stdout.write(`${name} is ${is ? "" : "not "}a mountpoint\n`);
+  return is ? 0 : NO_MOUNTPOINT;
+}
+
+export const commands: Commands = { df: tool("df", SPEC, df), mountpoint: tool("mountpoint", "q,quiet", mountpoint) };

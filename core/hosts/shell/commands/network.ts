@@ -177,6 +177,10 @@ const getent: ShellCommand = (io, shell) => {
     io.stdout.write(rows.map((row) => `${row.join(":")}\n`).join(""));
     return Promise.resolve(rows.length > 0 ? 0 : 2);
   }
+  if (database === "hosts" && name === "localhost") {
+    io.stdout.write(`${"127.0.0.1".padEnd(15)} localhost\n`);
+    return Promise.resolve(0);
+  }
   const found = database === "hosts" ? (name === undefined ? shell.world.hostNames() : [name]).flatMap((one) => shell.world.host(one) ?? []) : [];
   for (const host of found) io.stdout.write(`${host.address.padEnd(15)} ${name ?? host.name}\n`);
   return Promise.resolve(found.length > 0 ? 0 : 2);

@@ -1,4 +1,5 @@
 /** seq, factor and numfmt. */
+import { exponential, fixed, general } from "../../../programs/text/number-format.ts";
 import type { Commands } from "./command.ts";
 import { linesOf, Refusal, type Tool, tool } from "./tool.ts";
 
@@ -15,8 +16,9 @@ function formatted(format: string, value: number): string {
     (whole, flags: string, width: string, precision: string | undefined, letter: string) => {
       if (whole === "%%") return "%";
       const places = precision === undefined ? 6 : Number(precision);
-      let text = /f/i.test(letter) ? value.toFixed(places) : /e/i.test(letter) ? value.toExponential(places) : String(Number(value.toPrecision(places || 1)));
-      text = text.replace(/e([+-])(\d)$/, "e$10$2");
+      const size = Math.abs(value);
+      let text =
+        (value < 0 ? "-" : "") + (/f/i.test(letter) ? fixed(size, places) : /e/i.test(letter) ? exponential(size, places) : general(size, places, false));
       if (flags.includes("+") && value >= 0) text = `+${text}`;
       if (flags.includes("-")) return text.padEnd(Number(width));
       const [sign, digits] = /^[+-]/.test(text) ? [text[0]!, text.slice(1)] : ["", text];

@@ -70,7 +70,8 @@ async function forEach(node: For, run: BlockRunner): Promise<void> {
   for (const value of values) {
     if (shell.options.has("xtrace"))
       await run.trace([`for ${node.name.text} in ${node.wordlist === undefined ? '"$@"' : node.wordlist.map(({ text }) => text).join(" ")}`]);
-    shell.variables.set(node.name.text, value);
+    if (shell.variables.itself(node.name.text)?.reference === true) shell.variables.refer(node.name.text, value);
+    else shell.variables.set(node.name.text, value);
     if (!(await round(() => run.statements(node.body.commands), run))) return;
   }
 }

@@ -219,9 +219,11 @@ export class Evaluator implements BlockRunner {
       case "Select":
         return runBlock(node, this);
       case "TestCommand":
+        shell.begin(node);
         shell.status = (await holds(node.expression, this)) ? 0 : 1;
         return undefined;
       case "ArithmeticCommand":
+        shell.begin(node);
         if (shell.options.has("xtrace")) await this.trace([`(( ${node.body.trim()} ))`]);
         shell.status = (await this.words.sum(node.body)) === 0n ? 1 : 0;
         return undefined;

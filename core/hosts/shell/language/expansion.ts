@@ -57,13 +57,15 @@ export class Expander {
     return found;
   }
 
-  private async names(text: string, pattern: string): Promise<string[]> {
+  /** The files that a pattern finds. */
+  matching(pattern: string): Promise<string[]> {
     const { shopts, cwd } = this.shell;
-    const names = await filesOf(pattern, cwd, this.files, {
-      dots: shopts.has("dotglob"),
-      ignoreCase: shopts.has("nocaseglob"),
-      star: shopts.has("globstar"),
-    });
+    return filesOf(pattern, cwd, this.files, { dots: shopts.has("dotglob"), ignoreCase: shopts.has("nocaseglob"), star: shopts.has("globstar") });
+  }
+
+  private async names(text: string, pattern: string): Promise<string[]> {
+    const { shopts } = this.shell;
+    const names = await this.matching(pattern);
     if (names.length > 0) return names;
     if (shopts.has("failglob")) throw new ShellError(`no match: ${text}`, 1, "line");
     return shopts.has("nullglob") ? [] : [text];
@@ -300,7 +302,8 @@ export class Expander {
       const operator = operation.operator.slice(-1);
       if (operator === "+") {
         if (!missing) await this.add(operation.operand, fields, quoted ? "quoted" : "split", "word");
-        else if (quoted) fields.add("", "quoted");
+        // "${list[@]+...}" of an empty list is no field, as "$@" is none
+        else if (quoted && (value.many?.length !== 0 || value.star === true)) fields.add("", "quoted");
         return;
       }
       if (missing && operator === "-") {
@@ -366,6 +369,8 @@ export class Expander {
       case "Transform": {
         const variable = this.shell.variables.get(name);
         if (/^k$/i.test(operation.operand.text) && value.many !== undefined) return { text: pairsOf(variable) };
+        // also of a map, which has no text of its own
+        if (operation.operand.text === "a" && value.many === undefined) return { text: transformed("", "a", name, variable) };
         const bad = (): never => {
           throw new ShellError(`${part.text}: bad substitution`, 1, "line");
         };

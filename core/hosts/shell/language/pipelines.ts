@@ -77,10 +77,19 @@ async function plainPipeline(run: Evaluator, node: PipelineNode): Promise<void> 
   else await mind(run, node.commands.length === 1 ? node.commands[0]! : node);
 }
 
-function tellTime(run: Evaluator, seconds: number, posix: boolean): void {
-  const shown = (value: number): string => (posix ? value.toFixed(2) : `${Math.floor(value / 60)}m${(value % 60).toFixed(3)}s`);
-  const [real, none] = [shown(seconds), shown(0)];
-  run.shell.say(2, posix ? `real ${real}\nuser ${none}\nsys ${none}\n` : `\nreal\t${real}\nuser\t${none}\nsys\t${none}\n`);
+const TIME_FORMATS = { bash: "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS", posix: "real %2R\nuser %2U\nsys %2S" };
+
+/** Programs are functions of one process here: nobody counts the processor's time of each. */
+function tellTime({ shell }: Evaluator, seconds: number, posix: boolean): void {
+  const format = posix ? TIME_FORMATS.posix : (shell.variables.text("TIMEFORMAT") ?? TIME_FORMATS.bash);
+  const text = format.replace(/%(?:%|P|(\d?)(l?)([RUS]))/g, (whole, digits: string, long: string, letter: string | undefined) => {
+    if (letter === undefined) return whole === "%%" ? "%" : "0.00";
+    const places = digits === "" ? 3 : Math.min(3, Number(digits));
+    const cut = (value: number): string => (Math.floor(value * 10 ** places) / 10 ** places).toFixed(places);
+    const value = letter === "R" ? seconds : 0;
+    return long === "" ? cut(value) : `${Math.floor(value / 60)}m${cut(value % 60)}s`;
+  });
+  if (text !== "") shell.say(2, `${text}\n`);
 }
 
 async function piped(run: Evaluator, node: Pipeline): Promise<void> {

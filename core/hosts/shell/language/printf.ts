@@ -1,6 +1,7 @@
 /** printf(1): the format again and again until its arguments are used up. */
 import { formatted } from "../../../programs/dates/format.ts";
 import { zoneOf } from "../../../programs/dates/zones.ts";
+import { exponential, fixed, general } from "../../../programs/text/number-format.ts";
 import { escapesRead } from "./operations.ts";
 import { backslashQuoted } from "./quote.ts";
 
@@ -145,18 +146,12 @@ function real(letter: string, flags: string, precision: number | undefined, valu
   const sign = value < 0 || Object.is(value, -0) ? "-" : flags.includes("+") ? "+" : flags.includes(" ") ? " " : "";
   const size = Math.abs(value);
   const places = precision ?? 6;
-  const exponent = (text: string): string => text.replace(/e([-+])(\d)$/, "e$10$2");
   let text: string;
   if (!Number.isFinite(value)) text = Number.isNaN(value) ? "nan" : "inf";
-  else if (/f/i.test(letter)) text = size.toFixed(places);
-  else if (/e/i.test(letter)) text = exponent(size.toExponential(places));
+  else if (/f/i.test(letter)) text = fixed(size, places);
+  else if (/e/i.test(letter)) text = exponential(size, places);
   else if (/a/i.test(letter)) text = `0x${size.toString(16)}p+0`;
-  else {
-    const digits = places === 0 ? 1 : places;
-    const power = size === 0 ? 0 : Number(size.toExponential(digits - 1).split("e")[1]);
-    text = power < -4 || power >= digits ? exponent(size.toExponential(digits - 1)) : size.toFixed(Math.max(0, digits - 1 - power));
-    if (!flags.includes("#") && text.includes(".")) text = text.replace(/\.?0+(?=e|$)/, "");
-  }
+  else text = general(size, places, flags.includes("#"));
   return sign + (/[A-Z]/.test(letter) ? text.toUpperCase() : text);
 }
 

@@ -86,7 +86,7 @@ export class Redirections {
 
   private open(name: string, operator: string): OpenFile {
     const { descriptors, cwd, options, umask } = this.shell;
-    const own = /^\/dev\/(?:fd\/(\d+)|std(in|out|err))$/.exec(name);
+    const own = /^\/(?:dev|proc\/self)\/fd\/(\d+)$|^\/dev\/std(in|out|err)$/.exec(name);
     if (own !== null) {
       const file = descriptors.get(own[1] === undefined ? ["in", "out", "err"].indexOf(own[2]!) : Number(own[1]));
       if (file === undefined) throw new ShellError(`${name}: No such file or directory`);

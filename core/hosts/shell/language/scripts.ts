@@ -17,6 +17,8 @@ This is free software; you are free to change and redistribute it.
 There is NO WARRANTY, to the extent permitted by law.
 `;
 
+const FIRST_FILE = 'if [ -e "$BASH_ENV" ]; then . "$BASH_ENV"; fi';
+
 interface Asked {
   /** of -c */
   readonly command: string | undefined;
@@ -78,6 +80,7 @@ export async function startShell(start: Start, place: Omit<ShellPlace, "startShe
     for (const text of functions) await evaluator.runText({ text, line: 0 });
     for (const defined of shell.functions.values()) defined.exported = true;
     const { command, input, words } = asked;
+    if (!/(?:^|\/)(?:da|a)?sh$/.test(argv[0]!) && env["BASH_ENV"] !== undefined) await evaluator.runText({ text: FIRST_FILE, line: 0 });
     if (command !== undefined) {
       shell.name = words[0] ?? "bash";
       shell.positional = words.slice(1);

@@ -53,6 +53,10 @@ export class Shell {
   pipeStatus: readonly number[] = [0];
   /** by the signal's name without SIG, EXIT, ERR, DEBUG, RETURN; "" ignores it */
   traps = new Map<string, string>();
+  /** of a copy, until it sets one: those of the shell that it was made of, for `old=$(trap -p EXIT)` */
+  trapsShown: ReadonlyMap<string, string> | undefined;
+  /** the last `<( )` or `>( )`, which is no job and can be waited for */
+  substituted: { readonly pid: number; readonly done: Promise<number> } | undefined;
   umask = 0o022;
   /** $! */
   lastPid: number | undefined;
@@ -104,6 +108,11 @@ export class Shell {
     this.pipeStatus = [code];
   }
 
+  /** Notes a command for $BASH_COMMAND, unless it is one of a trap. */
+  begin({ pos, end }: { readonly pos: number; readonly end: number }): void {
+    if (this.trapped === 0) this.command = this.source.text.slice(pos, end);
+  }
+
   get line(): number {
     return lineAt(this.source, this.at);
   }
@@ -134,6 +143,7 @@ export class Shell {
     copy.aliases = new Map(this.aliases);
     copy.options = new Set(this.options);
     copy.shopts = new Set(this.shopts);
+    copy.trapsShown = this.trapsShown ?? this.traps;
     copy.traps = new Map([...this.traps].filter(([, action]) => action === ""));
     const { name, positional, pushed, lastPid, pid, calls, source, at, unminded, loops, traced, startedAt, command, inline, trapped, umask } = this;
     Object.assign(copy, { name, positional, pushed, lastPid, pid, calls, source, at, unminded, loops, traced, startedAt, command, inline, trapped, umask });

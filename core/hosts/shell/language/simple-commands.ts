@@ -18,8 +18,8 @@ const NESTED_MAX = 5000;
 export async function simple(run: Evaluator, node: Command): Promise<void> {
   const { shell } = run;
   const replaced = run.replaced.get(node);
+  shell.begin(node);
   if (shell.trapped === 0) {
-    shell.command = shell.source.text.slice(node.pos, node.end);
     const action = shell.traps.get("DEBUG");
     if (action !== undefined && action !== "") await trap(run, action);
   }

@@ -96,6 +96,7 @@ export class Substitutions {
     const done = child.toEnd(() => child.statements(script?.commands ?? []));
     this.family.processes.add(process, "", done);
     this.family.shell.lastPid = process.pid;
+    this.family.shell.substituted = { pid: process.pid, done };
     return operator === "<" ? reader : writer;
   }
 

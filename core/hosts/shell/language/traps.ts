@@ -31,6 +31,9 @@ export async function mind(run: Evaluator, node: PipelineNode): Promise<void> {
   const { status } = shell;
   const action = shell.traps.get("ERR");
   if (action !== undefined && action !== "" && (shell.calls.length === 0 || shell.options.has("errtrace"))) {
+    // for $LINENO: what failed in a copy of the shell has not moved this one
+    if (node.type === "Pipeline") shell.at = node.commands.at(-1)!.pos;
+    else if (kind === "Subshell") shell.at = node.end - 1;
     shell.unminded++;
     await trap(run, action).finally(() => shell.unminded--);
     shell.status = status;

@@ -48,6 +48,8 @@ const FLAGS: readonly (readonly [keyof Attributes, string])[] = [
   ["exported", "x"],
 ];
 
+const REFERENCES_MAX = 10;
+
 export class Variables {
   calculate: Calculate = (expression) => expression;
   /** the last one is the function's that runs */
@@ -69,12 +71,20 @@ export class Variables {
   }
 
   get(name: string): Variable | undefined {
-    for (let depth = 0; depth < 10; depth++) {
-      const variable = this.find(name);
-      if (variable?.reference !== true || variable.text === undefined) return variable ?? this.computed.get(name)?.value();
-      name = variable.text;
-    }
-    return undefined;
+    const variable = this.find(name);
+    if (variable?.reference !== true || variable.text === undefined) return variable ?? this.computed.get(name)?.value();
+    const target = this.resolved(name);
+    return target === undefined ? undefined : this.get(target);
+  }
+
+  /** Of a reference, it and not what it names. */
+  itself(name: string): Variable | undefined {
+    return this.find(name) ?? this.get(name);
+  }
+
+  /** Lets a reference name another variable. */
+  refer(name: string, target: string): void {
+    this.own(name, true).text = target;
   }
 
   /** What `declare -n` has made of a name: the one that it stands for. */
@@ -134,7 +144,7 @@ export class Variables {
     const scope = this.scopes.at(-1)!;
     if (options.local === true && this.find(name)?.readonly === true) throw new ShellError(`${name}: readonly variable`);
     if (options.local === true && this.scopes.length > 1 && !scope.has(name)) scope.set(name, this.find(name)?.exported === true ? { exported: true } : {});
-    const variable = this.own(name, true);
+    const variable = this.own(name, attributes.reference !== undefined);
     if (options.kind === "list" && variable.map === undefined) listOf(variable);
     if (options.kind === "map" && variable.map === undefined) {
       if (variable.list !== undefined) throw new ShellError(`${name}: cannot convert indexed to associative array`);
@@ -145,7 +155,10 @@ export class Variables {
     return variable;
   }
 
-  unset(name: string): void {
+  /** @param asIs of a reference, it and not what it names */
+  unset(name: string, asIs = false): void {
+    const target = asIs ? undefined : this.resolved(name);
+    if (target !== undefined && target !== name) return this.unset(target, true);
     for (const scope of this.scopes.toReversed()) {
       const variable = scope.get(name);
       if (variable === undefined) continue;
@@ -196,6 +209,16 @@ export class Variables {
     return env;
   }
 
+  /** The name at the end of all references. @returns undefined where they go in a circle */
+  private resolved(name: string): string | undefined {
+    for (let depth = 0; depth < REFERENCES_MAX; depth++) {
+      const target = this.target(name);
+      if (target === undefined) return name;
+      name = target;
+    }
+    return undefined;
+  }
+
   private find(name: string): Variable | undefined {
     for (let at = this.scopes.length - 1; at >= 0; at--) {
       const variable = this.scopes[at]!.get(name);
@@ -210,7 +233,11 @@ export class Variables {
       const scope = this.scopes[at]!;
       const variable = scope.get(name);
       if (variable === undefined) continue;
-      if (!asIs && variable.reference === true && variable.text !== undefined && variable.text !== name) return this.own(variable.text);
+      if (!asIs && variable.reference === true && variable.text !== undefined) {
+        const target = this.resolved(name);
+        if (target === undefined) throw new ShellError(`warning: ${name}: circular name reference`, 1, "line");
+        return this.own(target);
+      }
       if (variable.readonly === true) throw new ShellError(`${name}: readonly variable`, 1, "line");
       if (variable.shared !== true) return variable;
       const copy: Variable = { ...variable, shared: false };

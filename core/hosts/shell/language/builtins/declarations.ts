@@ -60,7 +60,7 @@ function listed(call: BuiltinCall, on: string, rest: readonly (string | Given)[]
   const wanted = [...on].flatMap((letter) => ATTRIBUTES[letter] ?? []);
   if (rest.length === 0) {
     for (const name of shell.variables.names()) {
-      const variable = shell.variables.get(name);
+      const variable = shell.variables.itself(name);
       if (variable === undefined || wanted.some((attribute) => variable[attribute] !== true)) continue;
       if (on.includes("a") && variable.list === undefined) continue;
       if (on.includes("A") && variable.map === undefined) continue;
@@ -70,7 +70,7 @@ function listed(call: BuiltinCall, on: string, rest: readonly (string | Given)[]
   }
   let status = 0;
   for (const name of rest.map(String)) {
-    const variable = shell.variables.get(name);
+    const variable = shell.variables.itself(name);
     if (variable === undefined) status = fail(`${name}: not found`);
     else out(`${declaration(name, variable)}\n`);
   }
@@ -105,8 +105,10 @@ function declared(call: BuiltinCall, given: readonly (string | Given)[], more: s
     const kind = on.includes("A") ? { kind: "map" as const } : on.includes("a") ? { kind: "list" as const } : {};
     const { readonly: closes, ...before } = attributes;
     shell.variables.declare(name, before, { local: local && !on.includes("g"), ...kind });
-    if (typeof word !== "string") store(shell, word);
-    if (closes !== undefined) shell.variables.declare(name, { readonly: closes });
+    const refers = attributes.reference === true;
+    if (typeof word !== "string" && refers && typeof word.value === "string") shell.variables.refer(name, word.value);
+    else if (typeof word !== "string") store(shell, word);
+    if (closes !== undefined) shell.variables.declare(name, { readonly: closes, ...(refers ? { reference: true } : {}) });
   }
   return status;
 }
@@ -149,10 +151,10 @@ function unset({ argv, shell }: BuiltinCall): number {
       const isMap = shell.variables.get(name)?.map !== undefined;
       if (/^[@*]$/.test(index) && !isMap) shell.variables.unset(name);
       else shell.variables.unsetElement(name, isMap ? index.replace(/^(['"])(.*)\1$/s, "$2") : Number(sumOf(shell, index)));
-    } else if (shell.variables.get(name) === undefined && !flags.includes("v")) shell.functions.delete(name);
+    } else if (shell.variables.itself(name) === undefined && !flags.includes("v")) shell.functions.delete(name);
     else {
       try {
-        shell.variables.unset(name);
+        shell.variables.unset(name, flags.includes("n"));
       } catch (error) {
         if (!(error instanceof ShellError)) throw error;
         shell.complain(error.message);

@@ -4,10 +4,19 @@ import { fileError } from "../../../../programs/text/file-errors.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 import { accessSync, constants, statSync } from "../../../../ground/platform/rights/fs.ts";
 
+/** With -P, and after `set -P`, a folder is named without the links that lead to it. */
+function pathOf({ argv, shell, run }: BuiltinCall, name: string): string {
+  const asked = argv.findLast((word) => /^-[LPe@]+$/.test(word))?.includes("P") ?? shell.options.has("physical");
+  const { files } = run.host;
+  return asked ? files.shown(files.real(name, shell.cwd)) : posix.resolve(shell.cwd, name);
+}
+
 /** @returns what is the matter with it */
-function go({ shell, run }: BuiltinCall, name: string): string | undefined {
-  const path = posix.resolve(shell.cwd, name);
+function go(call: BuiltinCall, name: string): string | undefined {
+  const { shell, run } = call;
+  let path: string;
   try {
+    path = pathOf(call, name);
     const info = statSync(run.host.files.real(path), { throwIfNoEntry: false });
     if (info === undefined) return "No such file or directory";
     if (!info.isDirectory()) return "Not a directory";
@@ -92,8 +101,8 @@ function popd(call: BuiltinCall): number {
 
 export const folders: Builtins = {
   cd,
-  pwd: ({ shell, out }) => {
-    out(`${shell.cwd}\n`);
+  pwd: (call) => {
+    call.out(`${pathOf(call, ".")}\n`);
     return 0;
   },
   pushd,

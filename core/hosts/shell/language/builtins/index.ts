@@ -1,5 +1,6 @@
 /** All that a shell does by itself, by name. */
 import type { Builtin } from "./builtin.ts";
+import { completion } from "./completion.ts";
 import { declarations } from "./declarations.ts";
 import { flow } from "./flow.ts";
 import { folders } from "./folders.ts";
@@ -12,7 +13,7 @@ import { tests } from "./test.ts";
 const names = new Set<string>();
 
 export const builtins: ReadonlyMap<string, Builtin> = new Map(
-  Object.entries({ ...declarations, ...flow(names), ...folders, ...input, ...jobControl, ...output, ...settings, ...tests }),
+  Object.entries({ ...completion, ...declarations, ...flow(names), ...folders, ...input, ...jobControl, ...output, ...settings, ...tests }),
 );
 for (const name of builtins.keys()) names.add(name);
 

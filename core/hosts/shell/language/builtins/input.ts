@@ -1,4 +1,5 @@
 /** read and mapfile. */
+import { Arguments } from "../../../../programs/text/getopt.ts";
 import { pause } from "../../../../ground/platform/pause.ts";
 import { fileError } from "../../../../programs/text/file-errors.ts";
 import { sumOf } from "../parameters.ts";
@@ -154,14 +155,10 @@ async function timedLine(
 }
 
 async function mapfile({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
-  const flags: Record<string, string> = {};
-  let name = "MAPFILE";
-  for (let at = 1; at < argv.length; at++) {
-    const word = argv[at]!;
-    if (word === "-t") flags["t"] = "";
-    else if (/^-[a-zA-Z]/.test(word)) flags[word[1]!] = word.length > 2 ? word.slice(2) : (argv[++at] ?? "");
-    else name = word;
-  }
+  const options = new Arguments(argv.slice(1), "+t d: n: s: u: O: C: c:");
+  if (options.problem !== undefined) return fail(options.problem, 2);
+  const flags = Object.fromEntries(options.given.map(({ name, value = "" }) => [name, value]));
+  const [name = "MAPFILE"] = options.words;
   const file = shell.descriptors.get(Number(flags["u"] ?? 0));
   if (file?.input === undefined) return fail("invalid file descriptor: Bad file descriptor");
   const end = flags["d"] === undefined ? NEWLINE : flags["d"] === "" ? 0 : Buffer.from(flags["d"])[0]!;

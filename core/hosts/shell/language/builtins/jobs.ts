@@ -62,6 +62,12 @@ async function wait({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   }
   let status = 0;
   for (const word of words) {
+    if (shell.substituted?.pid === Number(word)) {
+      const code = await run.untilSignal(shell.substituted.done);
+      if (code === undefined) return interrupted();
+      status = code;
+      continue;
+    }
     const job = shell.jobs.find(word) ?? shell.jobs.ended(word);
     if (job === undefined) {
       status = word.startsWith("%")

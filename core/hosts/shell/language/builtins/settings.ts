@@ -200,7 +200,7 @@ function trap({ argv, shell, out, fail }: BuiltinCall): number {
   if (words.length === 0 || words[0] === "-p") {
     const wanted = words.slice(1).map(nameOf);
     for (const name of order) {
-      const action = shell.traps.get(name);
+      const action = (shell.trapsShown ?? shell.traps).get(name);
       if (action !== undefined && (wanted.length === 0 || wanted.includes(name)))
         out(`trap -- ${wholeQuoted(action)} ${SIGNALS.includes(name) ? "SIG" : ""}${name}\n`);
     }
@@ -212,6 +212,7 @@ function trap({ argv, shell, out, fail }: BuiltinCall): number {
   }
   const [action, signals] = words.length === 1 || /^\d+$/.test(words[0]!) ? ["-", words] : [words[0]!, words.slice(1)];
   let status = 0;
+  shell.trapsShown = undefined;
   for (const signal of signals) {
     const name = nameOf(signal);
     if (name === undefined) status = fail(`${signal}: invalid signal specification`);
