@@ -123,3 +123,5 @@ a=(m1 m2 m3); echo "${a[@]/#/https://}" "${a[@]/%/:2379}"; (IFS=,; echo "${a[*]}
 declare -A m; k='a b'; m[$k]=1; m["x]"]=2; ((m[c]++)); ((m[$k]+=2)); m[d]+=x; [[ -v m[c] ]] && echo has; [[ ${m[z]+_} ]] || echo not; unset "m[$k]"; unset 'm[c]'; for k in "${!m[@]}"; do echo "$k=${m[$k]}"; done | sort; declare -A u=([http://m1:2379]=up); e=http://m1:2379; echo ${u[$e]}; f() { local -A c; c[a]=1; echo ${#c[@]}; }; f; f
 ### a list by its name
 a=(1 "2 3"); r='a[@]'; printf '<%s>' "${!r}"; n=a; eval "x=(\"\${$n[@]}\")"; echo ${#x[@]}; v=U; echo "${!v:-dflt}"; set -- p q; i=2; echo ${!i} ${!#} "${@: -1}" "${@:1:$#-1}" "${*:2}"; printf -v "$v" %s z; echo $U; declare "$v=w"; echo $U; read "$v" <<< y; echo $U
+### a list that is spelled in a text
+declare -a s="(a 'b c')"; echo ${#s[@]}; declare -A m="([a]=1 [b]=2)"; echo ${m[b]}; f() { local -a l="($1)"; echo ${#l[@]}; }; f '1 2 3'; x="(a)"; declare y=$x; echo $y

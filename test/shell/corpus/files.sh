@@ -183,3 +183,6 @@ ln -s gone x; cat x; cp x y; echo "code $?"; find . -xtype l; test -L x && echo 
 mkdir d; sort d; cut -c1 d; head d; wc -l d; nl d; paste d; cp f d/e/f; echo "code $?"; tee d < /dev/null; echo "code $?"; base64 d; cat d; comm d d; split d; diff d none; echo "code $?"; truncate -s 0 d; echo "code $?"; mktemp d/none/XXX
 ### folders behind links
 mkdir -p a/b; ln -s a/b l; cd l; basename "$PWD"; basename "$(pwd -P)"; cd ..; ls; cd nope || echo $?; cd -P l; cd ..; basename $PWD; CDPATH= cd "" && echo ok
+### a data folder is moved about
+mkdir -p s/m; echo 1 > s/m/db; cp -a s t; cp -a s t; cp -r s/. u; mv s/m s/m.bak-$(date +%Y -d @0); mv -f t/s t/m; cp -al u v; ln -sr u/m/db link; readlink link; ln -sfT u cur; mv -T u w; cp -b w/m/db v/x; cp -b w/m/db v/x; mv -vt v link; rmdir -p --ignore-fail-on-non-empty s/m.bak-1970; rm -rf -- "${d:-t}"/*; unlink cur; find . | sort
+unlink none; unlink w

@@ -150,3 +150,15 @@ X
 cat <<'THE END'
 text
 THE END
+### quotes in a default are characters
+cat > f <<EOF
+name: ${N:-m1}
+$(for i in 1 2; do echo "- $i"; done)
+${X:+x: $X}
+a\\b \n "q" 'r' \"s\" ${Y:-"d e"} ${Y:-'f'}
+$((1+1)) ~
+EOF
+cat f; ssh_() { bash -s -- "$@"; }; ssh_ a <<'X'
+echo "$1"
+X
+X=a; echo "${X:+--name='$X'}" ${X:+--name='$X'} "${Y:-'a b'}" "${X#'a'}" "${X/a/'b'}"

@@ -1,4 +1,4 @@
-/** rm and rmdir. */
+/** rm, rmdir and unlink. */
 import { posix } from "node:path";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
@@ -81,7 +81,18 @@ function rmdir(call: Tool): void {
   }
 }
 
+function unlink(call: Tool): void {
+  const name = call.operand(0);
+  call.noMoreThan(1);
+  try {
+    unlinkSync(ownPath(call.io, name));
+  } catch (error) {
+    call.fail(`cannot unlink ${quoted(name)}: ${fileError(error)}`);
+  }
+}
+
 export const commands: Commands = {
+  unlink: tool("unlink", "", unlink),
   rm: tool("rm", "d,dir f,force i I interactive:: r,R,recursive v,verbose one-file-system no-preserve-root preserve-root::", rm),
   rmdir: tool("rmdir", "p,parents v,verbose ignore-fail-on-non-empty", rmdir),
 };

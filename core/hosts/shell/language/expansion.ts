@@ -154,6 +154,8 @@ export class Expander {
     for (const part of parts) {
       if (part.type === "Literal" && kind !== "quoted")
         this.plain(first || place === "assignment" ? this.homes(part.text, first, place, parts.length === 1) : part.text, fields, kind);
+      // in "${x:+--name='$x'}" they are characters
+      else if (part.type === "SingleQuoted" && kind === "quoted") fields.add((await this.document(documentOf(part.text))).slice(0, -1), "quoted");
       else await this.part(part, fields, kind, kind === "quoted");
       first = false;
     }

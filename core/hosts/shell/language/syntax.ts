@@ -1,5 +1,5 @@
 /** Reading source text: is it whole, what does it say, and where does one command of a script end. The parser is unbash's. */
-import { type HereDoc, type HereDocBody, type ParsedScript, parse, type Word } from "unbash";
+import { type Assignment, type HereDoc, type HereDocBody, type ParsedScript, parse, type Word } from "unbash";
 
 /** A text of commands and where it comes from: places in the tree are places in `text`. */
 export interface Source {
@@ -112,6 +112,13 @@ export function documentOf(text: string): HereDocBody {
   const [statement] = parse(`: <<\x01\n${text}\n\x01\n`).commands;
   const document = statement?.command.type === "Command" ? statement.command.redirects[0] : undefined;
   return document?.type === "HereDoc" ? document.body : { type: "HereDocBody", text: `${text}\n`, parts: undefined, pos: 0, end: 0 };
+}
+
+/** `(a b)` as an assignment. @returns undefined where the text is no list */
+export function listIn(text: string): Assignment | undefined {
+  if (!/^\(.*\)$/s.test(text)) return undefined;
+  const [statement] = parse(`list=${text}`).commands;
+  return statement?.command.type === "Command" ? statement.command.prefix.find((part) => part.type === "Assignment") : undefined;
 }
 
 const WORDS_MAX = 2000;

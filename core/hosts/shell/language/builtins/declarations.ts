@@ -1,6 +1,8 @@
 /** declare, local, export, readonly, unset, shift, let and getopts: variables and what they are. */
+import { givenBy } from "../assignments.ts";
 import { ShellError } from "../jumps.ts";
 import { store, sumOf } from "../parameters.ts";
+import { listIn } from "../syntax.ts";
 import { type Attributes, declaration, type Given } from "../variables.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 
@@ -113,9 +115,20 @@ function declared(call: BuiltinCall, given: readonly (string | Given)[], more: s
   return status;
 }
 
-const declare = (call: BuiltinCall): number => declared(call, call.given, "", true);
+/** `declare -a list="(a 'b c')"`: a text in brackets is read as the list that it spells. */
+async function withLists({ given, run }: BuiltinCall): Promise<readonly (string | Given)[]> {
+  if (!/[aA]/.test(flagsOf(given).on)) return given;
+  const read: (string | Given)[] = [];
+  for (const word of given.map(givenOf)) {
+    const list = typeof word !== "string" && typeof word.value === "string" ? listIn(word.value) : undefined;
+    read.push(typeof word === "string" || list === undefined ? word : { ...word, value: (await givenBy(list, run.words)).value });
+  }
+  return read;
+}
 
-function local(call: BuiltinCall): number {
+const declare = async (call: BuiltinCall): Promise<number> => declared(call, await withLists(call), "", true);
+
+function local(call: BuiltinCall): number | Promise<number> {
   const { shell, given, fail } = call;
   if (shell.calls.length === 0) return fail("can only be used in a function");
   if (given[0] === "-") {
@@ -124,7 +137,7 @@ function local(call: BuiltinCall): number {
   }
   const fixed = given.map(givenOf).find((one) => shell.variables.get(typeof one === "string" ? one : one.name)?.readonly === true);
   if (fixed !== undefined) return fail(`${typeof fixed === "string" ? fixed : fixed.name}: readonly variable`);
-  return declared(call, call.given, "", true);
+  return declare(call);
 }
 
 function exports(call: BuiltinCall): number {
