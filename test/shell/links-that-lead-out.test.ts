@@ -9,7 +9,8 @@ const SECRET = "of-the-users-machine";
 
 /** They read `out`, a folder, and `f`, a file in it. */
 const READERS = [
-  "cat f out/secret; cat < f; head f; tail f; tac f; sort f; rev f | rev; nl f; od -c f; base64 f | base64 -d; strings f; jq -R . f; dd if=f",
+  "cat f out/secret; cat < f; head f; tail f; tac f; sort f; rev f | rev; nl f; od -c f; base64 f | base64 -d; strings f; dd if=f",
+  "jq -R . f; jq -n --rawfile a f '$a'; yq . f; yq -p ini . f",
   'grep -r . out; grep -R . .; sed p f; awk 1 f; diff -r out /etc; . ./f; mapfile -t a < f; echo "$(<f) ${a[*]}"',
   "find -L . -type f -exec cat {} +; cp -rL out c1; cp -r out/ c2; cp f c3; install f c4; ln -L f c5; rsync -aL out/ c6; cat c1/* c2/* c3 c4 c5 c6/*",
   'tar -chf a.tar out f; tar -xOf a.tar; gzip -c f | zcat; split f part; cat part*; for x in out/*; do cat "$x"; done; openssl enc -base64 -in f',
@@ -17,6 +18,7 @@ const READERS = [
 const WRITERS = [
   "echo new > f; echo new > out/a; touch out/b; mkdir out/c; cp /etc/hostname out/d; mv /etc/hostname out/e; tee out/g < /dev/null; truncate -s 0 out/secret",
   "sed -i s/o/x/ out/secret; tar -cf t.tar -C /etc hosts; tar -xf t.tar -C out; split /etc/hosts out/h; mktemp out/XXXX; dd if=/etc/hosts of=out/i",
+  "yq -i .a=1 f; unlink out/secret; openssl base64 -in /etc/hosts -out out/j",
   "chmod -R 777 out/; find -L . -name 'secret' -delete; find out/ -delete; rm -rf out/sub out/* out/",
 ] as const;
 

@@ -1,7 +1,8 @@
 /**
- * yq and some other programs of the shell library (just-bash). They take all of their input as one text and give all of their output at once;
+ * Programs of the shell library (just-bash). They take all of their input as one text and give all of their output at once;
  * here they become programs as all others are, with streams.
  */
+import { buffer } from "node:stream/consumers";
 import { Bash, type IFileSystem } from "just-bash";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 
@@ -49,17 +50,24 @@ async function call(name: string, written: readonly string[], stdin: string, io:
   return result.exitCode;
 }
 
+/** Options of yq's whose value is no file. */
+const VALUED = /^(?:-[opI]|--(?:input|output)-format|--indent)$/;
+
 function readsInput(name: string, args: readonly string[]): boolean {
   if (name === "tree" || args.includes("--help") || args.includes("--version")) return false;
-  return args.includes("-") || args.filter((arg) => !arg.startsWith("-")).length <= 1;
+  return args.includes("-") || args.filter((arg, at) => !arg.startsWith("-") && !(name === "yq" && VALUED.test(args[at - 1] ?? ""))).length <= 1;
 }
 
 function programOf(name: string, files: IFileSystem): Program {
   return async (io) => {
-    if (!readsInput(name, io.argv)) return call(name, io.argv, "", io, files);
-    const parts: Buffer[] = [];
-    for await (const part of io.stdin) parts.push(part);
-    return io.signal.aborted ? 130 : call(name, io.argv, Buffer.concat(parts).toString("latin1"), io, files);
+    let input: Promise<Buffer> | undefined;
+    const read = async (file: string): Promise<Buffer> =>
+      file === "-" ? (input ??= buffer(io.stdin)) : Buffer.from(await files.readFileBuffer(files.resolvePath(io.cwd, file)));
+    // the library's own would lose a change such as `(.a[] | select(.b)).c = 1` without a word
+    const code = name === "yq" ? await (await import("../../../programs/yq/index.ts")).yq(io, read) : undefined;
+    if (code !== undefined) return code;
+    const stdin = readsInput(name, io.argv) ? (await read("-")).toString("latin1") : "";
+    return io.signal.aborted ? 130 : call(name, io.argv, stdin, io, files);
   };
 }
 
