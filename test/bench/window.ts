@@ -7,6 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { chromium, type Page } from "playwright-core";
 import { Client, connect } from "../../core/etcd/client/index.ts";
+import { chromiumPath } from "../window/browser.ts";
 import { VALUE } from "./calls.ts";
 import { type Figures, median } from "./figures.ts";
 import { residentMegabytes } from "./process-figures.ts";
@@ -14,8 +15,7 @@ import { telemetryCost } from "./telemetry-cost.ts";
 import { agesOfEntries, frameTimes, packedWindow, rendererLoad, share, SteadyPuts } from "./window-measures.ts";
 
 const project = fileURLToPath(new URL("../../", import.meta.url));
-const CHROMIUM = "/usr/bin/chromium";
-export const hasChromium = existsSync(CHROMIUM);
+export const hasChromium = chromiumPath !== undefined;
 
 /** A process and all that descend from it. */
 function family(root: number): number[] {
@@ -85,7 +85,7 @@ const NOTE_LED = `new MutationObserver((_, observer) => {
 export async function windowFigures(figures: Figures): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-bench-"));
   const browser = await chromium.launch({
-    executablePath: CHROMIUM,
+    executablePath: chromiumPath!,
     args: ["--headless", "--no-sandbox", "--disable-gpu", "--disable-background-networking", "--disable-component-update", "--no-first-run"],
   });
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
