@@ -125,3 +125,6 @@ declare -A m; k='a b'; m[$k]=1; m["x]"]=2; ((m[c]++)); ((m[$k]+=2)); m[d]+=x; [[
 a=(1 "2 3"); r='a[@]'; printf '<%s>' "${!r}"; n=a; eval "x=(\"\${$n[@]}\")"; echo ${#x[@]}; v=U; echo "${!v:-dflt}"; set -- p q; i=2; echo ${!i} ${!#} "${@: -1}" "${@:1:$#-1}" "${*:2}"; printf -v "$v" %s z; echo $U; declare "$v=w"; echo $U; read "$v" <<< y; echo $U
 ### a list that is spelled in a text
 declare -a s="(a 'b c')"; echo ${#s[@]}; declare -A m="([a]=1 [b]=2)"; echo ${m[b]}; f() { local -a l="($1)"; echo ${#l[@]}; }; f '1 2 3'; x="(a)"; declare y=$x; echo $y
+### a reference with the name of what it names
+add() { local -n list=$1; list+=(m2); echo "${list[@]}"; }
+list=(m1); add list 2> said; echo "${list[@]}"; head -1 said; rm said

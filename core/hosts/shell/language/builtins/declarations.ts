@@ -101,6 +101,11 @@ function declared(call: BuiltinCall, given: readonly (string | Given)[], more: s
       status = fail(`\`${typeof word === "string" ? word : name}': not a valid identifier`);
       continue;
     }
+    // `local -n list=$1`, called with `list`: bash warns, and goes on with the caller's
+    if (on.includes("n") && typeof word !== "string" && word.value === name && shell.calls.length > 0) {
+      fail(`warning: ${name}: circular name reference`);
+      continue;
+    }
     const attributes: Attributes = {};
     for (const letter of on) if (ATTRIBUTES[letter] !== undefined) attributes[ATTRIBUTES[letter]] = true;
     for (const letter of off) if (ATTRIBUTES[letter] !== undefined) attributes[ATTRIBUTES[letter]] = false;
