@@ -25,7 +25,7 @@ extraResources:
     filter:
       - "{bin,drills,licences,window}/**"
       - electron/command.cjs
-      - lib/*.{js,mjs}
+      - lib/*.{js,mjs,wasm}
       - package.json
       - "!lib/api.js"
   - LICENSE
