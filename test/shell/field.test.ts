@@ -102,18 +102,6 @@ inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
     await says("systemctl stop containerd; crictl ps; systemctl start containerd", "containerd.sock: connect: no such file");
   });
 
-  it("static pods are stopped and started in the folder that the kubelet was told to watch", async () => {
-    const watch = (from: string, to: string): string =>
-      `cp -r ${from} ${to}; sed -i 's|${from}|${to}|' /var/lib/kubelet/config.yaml; systemctl restart kubelet; rm -r ${from}`;
-    const runs = "crictl ps -q --name kube-scheduler | wc -l";
-    await out(watch("/etc/kubernetes/manifests", "/etc/kubelet.d"));
-    await says("systemctl stop kube-scheduler; ls /etc/kubernetes/*.yaml", "/etc/kubernetes/kube-scheduler.yaml");
-    await soon(runs, /^0$/m);
-    await out("systemctl start kube-scheduler");
-    await says(`ls /etc/kubelet.d; ${runs}`, /kube-scheduler.yaml\n1$/m);
-    await out(watch("/etc/kubelet.d", "/etc/kubernetes/manifests"));
-  });
-
   it("another tag of the image upgrades the member, and the tools in its pod", async () => {
     await out("sed -i 's/etcd:3.6.14-0/etcd:3.7.1-0/' /etc/kubernetes/manifests/etcd.yaml");
     await soon("curl -s http://127.0.0.1:2381/metrics | grep ^etcd_cluster_version", 'cluster_version="3.7"');
@@ -137,6 +125,17 @@ inLab("on kubeadm's host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
   it("metrics on 0.0.0.0 answer at the host's address", async () => {
     await out("sed -i 's#metrics-urls=http://127.0.0.1#metrics-urls=http://0.0.0.0#' /etc/kubernetes/manifests/etcd.yaml");
     await soon("pgrep -f 0.0.0.0:2381 && curl -s http://$(hostname -I | tr -d ' '):2381/health", '"health":"true"');
+  });
+
+  it("static pods are stopped and started in the folder that the kubelet was told to watch", async () => {
+    const [usual, own] = ["/etc/kubernetes/manifests", "/etc/kubelet.d"];
+    await out(`cp -r ${usual} ${own}; sed -i 's|${usual}|${own}|' /var/lib/kubelet/config.yaml; systemctl restart kubelet; rm -r ${usual}`);
+    await out("systemctl stop kube-apiserver");
+    await says("ls /etc/kubernetes/*.yaml", "/etc/kubernetes/kube-apiserver.yaml");
+    await soon("crictl ps -q --name kube-apiserver | wc -l", /^0$/m);
+    await out("systemctl start kube-apiserver");
+    await says(`ls ${own}`, "kube-apiserver.yaml");
+    await soon("crictl ps -q --name kube-apiserver | wc -l", /^1$/m);
   });
 });
 
