@@ -38,6 +38,8 @@ const LINES = [
   `yq -i 'del(.spec.containers[0].command[] | select(. == "--name=m1"))' etcd.yaml; cat etcd.yaml`,
   `yq -i '(.spec.containers[0].command[] | select(test("^--data-dir"))) |= "--data-dir=/r"' etcd.yaml; cat etcd.yaml`,
   "N=3 yq -i '.metadata.labels.count = strenv(N) | .spec.priority = env(N)' etcd.yaml; cat etcd.yaml",
+  "printf 'client-cert-auth: yes\\nname: m1\\n' > conf.yml; yq -i '.name = \"m2\"' conf.yml; cat conf.yml",
+  `echo '{"CN":"etcd"}' > csr.json; yq -i '.hosts = ["m1"]' csr.json; cat csr.json`,
   "yq etcd.yaml; yq < two.yaml",
   "yq -o=json -I=0 .spec.containers etcd.yaml; yq -o json .kind < etcd.yaml; yq -o json -r .kind etcd.yaml; yq -oj . two.yaml",
   `yq .kind two.yaml; yq -N .size two.yaml; yq 'select(.kind == "B")' two.yaml; yq -i '.size += 1' two.yaml; cat two.yaml`,
@@ -56,6 +58,11 @@ describe.skipIf(!existsSync(join(tools, "yq")))("yq beside the real one (needs c
     rmSync(cwd, { recursive: true });
     expect(await runLines(world, FILES + line)).toEqual({ out: real.stdout, err: real.stderr, code: real.status });
   });
+});
+
+it("yq quotes a new text that Kubernetes would read as true", async () => {
+  const { out } = await runLines(world, `echo 'a: on' > f.yaml; yq -i '.a = "yes" | .b = ["no"]' f.yaml; cat f.yaml`);
+  expect(out).toBe('a: "yes"\nb:\n  - "no"\n');
 });
 
 it("yq leaves other formats, and words that jq has not, to the library", async () => {

@@ -1,6 +1,6 @@
 /** YAML to JSON and back. Whole numbers keep all their digits, as etcd's ids need it. */
 import { isDeepStrictEqual } from "node:util";
-import { type Document, isMap, isScalar, isSeq, parse, type ScalarTag, type Tags } from "yaml";
+import { isMap, isScalar, isSeq, Pair, parse, parseDocument, type ScalarTag, stringify, type Tags } from "yaml";
 
 const OCTAL: ScalarTag = {
   tag: "tag:yaml.org,2002:int",
@@ -12,8 +12,13 @@ const OCTAL: ScalarTag = {
   stringify: ({ value }) => `0${(value as bigint).toString(8)}`,
 };
 
-/** Kubernetes reads YAML 1.1: a mode such as 0644 is octal, and `yes` is quoted where it is a text. */
-export const YAML_OPTIONS = { intAsBigInt: true, compat: "yaml-1.1", customTags: (tags: Tags) => [OCTAL, ...tags], lineWidth: 0, logLevel: "error" } as const;
+/** Kubernetes reads YAML 1.1: a mode such as 0644 is octal. */
+export const YAML_OPTIONS = { intAsBigInt: true, customTags: (tags: Tags) => [OCTAL, ...tags], lineWidth: 0, logLevel: "error" } as const;
+
+/** For the same reason a new text such as `yes` is quoted. One that a file has without quotes stays so: there it means true. */
+export const yamlOf = (value: unknown, indent = 2): string => stringify(value, { ...YAML_OPTIONS, compat: "yaml-1.1", indent });
+
+const nodeOf = (value: unknown): unknown => parseDocument(yamlOf(value), YAML_OPTIONS).contents;
 
 export function jsonOf(value: unknown, indent = 0): string {
   const marked = JSON.stringify(value, (_, one: unknown) => (typeof one === "bigint" ? `\0number ${one}` : one), indent);
@@ -25,13 +30,13 @@ export const fromJson = (json: string): unknown => parse(json, YAML_OPTIONS);
 const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** The node of `after`. What is as it was `before` stays as it was written, with its comments. */
-export function changed(document: Document, node: unknown, before: unknown, after: unknown): unknown {
+export function changed(node: unknown, before: unknown, after: unknown): unknown {
   if (isDeepStrictEqual(before, after)) return node;
   if (isMap(node) && isRecord(before) && isRecord(after)) {
     const nameOf = (key: unknown): string => String(isScalar(key) ? key.value : key);
     node.items = Object.entries(after).map(([name, value]) => {
       const pair = node.items.find(({ key }) => nameOf(key) === name);
-      return pair === undefined ? document.createPair(name, value) : Object.assign(pair, { value: changed(document, pair.value, before[name], value) });
+      return pair === undefined ? new Pair(nodeOf(name), nodeOf(value)) : Object.assign(pair, { value: changed(pair.value, before[name], value) });
     });
     return node;
   }
@@ -40,13 +45,13 @@ export function changed(document: Document, node: unknown, before: unknown, afte
     const left = new Set(before.keys());
     node.items = after.map((value: unknown, at) => {
       const same = before.length === after.length ? at : [...left].find((one) => isDeepStrictEqual(before[one], value));
-      if (same === undefined) return document.createNode(value);
+      if (same === undefined) return nodeOf(value);
       left.delete(same);
-      return changed(document, items[same], before[same], value);
+      return changed(items[same], before[same], value);
     });
     return node;
   }
-  const made = document.createNode(after);
+  const made = nodeOf(after);
   if (isScalar(node) && isScalar(made)) Object.assign(made, { comment: node.comment, commentBefore: node.commentBefore });
   return made;
 }

@@ -1,12 +1,12 @@
 /** yq, as guides read and change manifests with it. Its language is nearly jq's, so jq does the work, on each document as JSON. */
 import { Readable } from "node:stream";
-import { type Document, parseAllDocuments, stringify } from "yaml";
+import { type Document, parseAllDocuments } from "yaml";
 import { writeFileSync } from "../../ground/platform/rights/fs.ts";
 import { jq } from "../jq/index.ts";
 import type { ProgramIo, ProgramOutput } from "../program.ts";
 import { fileError } from "../text/file-errors.ts";
 import { Arguments } from "../text/getopt.ts";
-import { changed, fromJson, jsonOf, YAML_OPTIONS } from "./documents.ts";
+import { changed, fromJson, jsonOf, YAML_OPTIONS, yamlOf } from "./documents.ts";
 
 const SPEC =
   "i,inplace o,output-format: p,input-format: I,indent: r,raw-output,unwrapScalar c,compact e,exit-status n,null-input N,no-doc P,prettyPrint M,no-colors";
@@ -53,15 +53,15 @@ async function evaluate(io: ProgramIo, options: Arguments, [filter, ...files]: s
   const values = documents.length === 0 ? [null] : documents.map((document): unknown => document.toJS());
   const results = await filtered(io, filter!, values);
   if (results === undefined) return io.signal.aborted ? 130 : undefined;
-  const asJson = options.value("o")?.startsWith("j") === true;
+  const asJson = options.value("o")?.startsWith("j") ?? (options.has("i") && first!.endsWith(".json"));
   const indent = options.has("c") ? 0 : Number(options.value("I") ?? 2);
   const shown = (value: unknown, at: number, all: readonly unknown[]): string => {
     if (typeof value === "string" && (!asJson || options.has("r"))) return `${value}\n`;
     if (asJson) return `${jsonOf(value, indent)}\n`;
     const document = documents[at];
     const keeps = document !== undefined && all.length === 1 && (options.has("i") || filter === ".") && !options.has("P");
-    if (!keeps) return stringify(value, { ...YAML_OPTIONS, indent: indent || 2 });
-    document.contents = changed(document, document.contents, values[at], value) as Document["contents"];
+    if (!keeps) return yamlOf(value, indent || 2);
+    document.contents = changed(document.contents, values[at], value) as Document["contents"];
     return document.toString({ lineWidth: 0, indent: indent || 2, directives: false, flowCollectionPadding: false });
   };
   const texts = results.map((all, at) => all.map((value) => shown(value, at, all)).join("")).filter((text) => text !== "");
