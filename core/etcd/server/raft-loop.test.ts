@@ -213,6 +213,37 @@ describe("raft loop", () => {
     await loop.stop();
   });
 
+  it("has among its latest entries those that the disk is still writing, in the place of what they overwrite", async () => {
+    const writes: (() => void)[] = [];
+    const storage = new MemoryStorage();
+    const log = { save: (): Promise<void> => new Promise((resolve) => writes.push(resolve)) };
+    const loop = new RaftLoop({
+      node: lone(storage, [1n, 2n, 3n]),
+      storage,
+      log,
+      clock: nodeClock,
+      heartbeatMs: 1_000_000,
+      soon: (run) => void setImmediate(run),
+    });
+    loop.listen(quiet({}));
+    loop.start();
+    const append = async (term: number, behind: { index: number; logTerm: number }, indexes: number[]): Promise<void> => {
+      const before = writes.length;
+      const entries = indexes.map((index) => Entry.create({ index, term }));
+      loop.step(Message.create({ type: MessageType.MsgApp, from: 2n, to: 1n, term, ...behind, entries }));
+      await until(() => writes.length > before);
+    };
+    const latest = (count: number): string[] => loop.latestEntries(count).map(({ index, term }) => `${index} of ${term}`);
+    await append(2, { index: 1, logTerm: 1 }, [2, 3, 4]);
+    expect(latest(9)).toEqual(["2 of 2", "3 of 2", "4 of 2"]);
+    writes[0]!();
+    await until(() => loop.durableIndex === 4);
+    await append(3, { index: 2, logTerm: 2 }, [3]);
+    expect([latest(9), latest(1)]).toEqual([["2 of 2", "3 of 3"], ["3 of 3"]]);
+    for (const done of writes) done();
+    await loop.stop();
+  });
+
   it("timers that fire late do not slow raft's clock, and a pause is not made up for", async () => {
     const manual = new ManualClock();
     let lateMs = 3;

@@ -302,12 +302,17 @@ export class RaftLoop {
     return this.parts.storage.lastIndex();
   }
 
-  /** The last durable entries, `count` at most: what the log was before somebody looked at it. */
+  /** The last entries of which the listener was told, `count` at most, also those that are still on their way to the disk. */
   latestEntries(count: number): readonly Entry[] {
     const { storage } = this.parts;
     const end = storage.lastIndex() + 1;
     const start = Math.max(storage.firstIndex(), end - count);
-    return start < end ? storage.entries(start, end, Number.MAX_SAFE_INTEGER) : [];
+    let latest = start < end ? storage.entries(start, end, Number.MAX_SAFE_INTEGER) : [];
+    for (const { entries } of this.appends) {
+      const first = entries[0]?.index;
+      if (first !== undefined) latest = [...latest.filter(({ index }) => index < first), ...entries];
+    }
+    return latest.slice(-count);
   }
 
   /** On the beat, as Go's ticker: being late does not add up over the ticks of an election's wait. Beats that were missed are not made up for. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
-import type { ProbeRecord } from "../../ground/probe/records.ts";
+import type { ProbeRecord, StateRecord } from "../../ground/probe/records.ts";
 import { PutRequest } from "../../ground/proto/gen/etcdserverpb.ts";
 import { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
 import { Entry, EntryType, Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
@@ -64,6 +64,26 @@ describe("what a member tells its lab under load", () => {
     // the batch in which it ends is still the rush's own
     await leadThrough(clock, telemetry);
     expect(records.flatMap((record) => (record.kind === "entry" ? [record.index] : [])).slice(-900)).toEqual(Array.from({ length: 900 }, (_, at) => 101 + at));
+  });
+  it("tells the end of a burst that was too much for a batch once it is over, and not while it goes on", async () => {
+    const { clock, telemetry, records } = make();
+    const log: Entry[] = [];
+    telemetry.start(
+      () => ({ kind: "state" }) as StateRecord,
+      (count) => log.slice(-count),
+    );
+    const told = (): number[] => records.flatMap((record) => (record.kind === "entry" ? [record.index] : []));
+    for (let burst = 0; burst < 8; burst++) {
+      const entries = Array.from({ length: 100 }, (_, at) => Entry.create({ index: log.length + 1 + at, term: 1 }));
+      log.push(...entries);
+      telemetry.entries(entries);
+      await clock.advance(500);
+    }
+    expect(told()).toHaveLength(8 * 32);
+    await clock.advance(2100);
+    expect(told().slice(8 * 32)).toEqual(log.slice(-256).map(({ index }) => index));
+    await clock.advance(5000);
+    expect(told()).toHaveLength(8 * 32 + 256);
   });
   it("says what an entry in the form of 3.4 is about", async () => {
     const { clock, telemetry, records } = make();

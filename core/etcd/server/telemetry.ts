@@ -68,6 +68,8 @@ export class Telemetry {
   private stateTimer: Timer | undefined;
   private state: (() => StateRecord) | undefined;
   private latest: ((count: number) => readonly Entry[]) | undefined;
+  /** entries were left out for the budget: the log's end is told again when a state's time has passed without new ones */
+  private gap: "none" | "growing" | "quiet" = "none";
   private stateSentAt = -Infinity;
   private stateDirty = false;
   private stopped = false;
@@ -97,20 +99,20 @@ export class Telemetry {
   watch(level: "off" | "on"): void {
     const before = this.watched;
     this.watched = this.channel !== undefined && level === "on";
-    if (this.watched && !before) for (const entry of this.latest?.(LATEST_MAX) ?? []) this.pass(entryRecord(entry, 0));
+    if (this.watched && !before) this.tellLatest();
     this.touch();
   }
 
   /**
    * Starts telling states.
-   * @param latest the last durable entries, so many at most: told to whom begins to watch
+   * @param latest the last entries, so many at most: told to whom begins to watch
    */
   start(state: () => StateRecord, latest: (count: number) => readonly Entry[]): void {
     if (this.channel === undefined) return;
     this.state = state;
     this.latest = latest;
     // whom the lab asked before there was a log is told now
-    if (this.watched) for (const entry of latest(LATEST_MAX)) this.pass(entryRecord(entry, 0));
+    if (this.watched) this.tellLatest();
     this.pushState();
   }
 
@@ -207,6 +209,7 @@ export class Telemetry {
     if (!this.watched) return;
     const room = Math.max(0, passingMax.entry - this.passing.entry);
     this.passing.entry += entries.length;
+    if (entries.length > room || this.gap === "quiet") this.gap = "growing";
     for (const entry of entries.slice(0, room)) this.pass(entryRecord(entry, this.now()));
   }
 
@@ -231,8 +234,15 @@ export class Telemetry {
     if (this.state === undefined || this.stopped) return;
     this.stateDirty = false;
     this.stateSentAt = this.clock.monotonic();
+    if (this.gap === "growing") this.gap = "quiet";
+    else if (this.gap === "quiet" && this.watched) this.tellLatest();
     this.pass(this.state());
     this.pushStateIn(STATE_MAX_MS);
+  }
+
+  private tellLatest(): void {
+    this.gap = "none";
+    for (const entry of this.latest?.(LATEST_MAX) ?? []) this.pass(entryRecord(entry, 0));
   }
 
   private pushStateIn(ms: number): void {
