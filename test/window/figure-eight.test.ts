@@ -5,6 +5,7 @@
  */
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { ETCD_MINORS } from "../../core/ground/platform/etcd-versions.ts";
 import { chromiumPath } from "./browser.ts";
 import { programIsThere, ProgramWindow } from "./program-window.ts";
 
@@ -36,7 +37,15 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       return name.replace(`${host} entry ${index}, `, "");
     };
     const why = (words: RegExp): Promise<void> => page.getByTestId("entry-why").getByText(words).waitFor();
-    const until = (what: string, found: () => Promise<boolean>): Promise<void> => expect.poll(found, { message: what, timeout: 120_000 }).toBe(true);
+    const lastOf = async (host: string): Promise<string> => (await lane(host).getByRole("gridcell").last().getAttribute("aria-label"))!.replace(`${host} `, "");
+    async function until(what: string, found: () => Promise<boolean>): Promise<void> {
+      try {
+        await expect.poll(found, { timeout: 120_000 }).toBe(true);
+      } catch (cause) {
+        const lanes = await Promise.all(hosts.map(async (host) => `${host} ${await role(host)}: ${await lastOf(host)}`));
+        throw new Error([`never: ${what}`, ...lanes, await page.getByTestId("mail-count").innerText()].join("; "), { cause });
+      }
+    }
     async function palette(words: string): Promise<void> {
       await page.keyboard.press("F1");
       await page.keyboard.type(words);
@@ -59,7 +68,11 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
           await page.keyboard.press(goes(from, to, words) ? "Enter" : "Delete");
         }
         if (await reached()) return true;
-        if (asks !== "" && (await letters().count()) === 0) await page.getByTestId(`fire-${asks}`).click();
+        if (asks !== "" && (await letters().count()) === 0) {
+          await page.getByTestId(`fire-${asks}`).click();
+          // ten ticks before the window has shown the letters of one would be an election timeout without an answer: a leader steps down
+          await letters().first().waitFor();
+        }
         return false;
       });
     }
@@ -94,14 +107,19 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
 
     test("an old entry on a majority is overwritten; what is committed by a leader's own entry stays (figure 8)", async () => {
       await page.getByTestId("sentence").getByText("5 of 5 members serve.").waitFor();
+      // the last entry of a founding is the cluster's version, up to four seconds later: it is not to take the figure's index
+      await page.getByTestId("terminal-input-m1").focus();
+      await page.keyboard.type(`until etcdctl endpoint status -w fields | grep -q 'StorageVersion.*"${ETCD_MINORS[0]}'; do sleep 0.2; done; echo founded\n`);
+      await page
+        .locator(".xterm-rows")
+        .getByText(/^founded/)
+        .waitFor();
       await page.getByTestId("view-log").click();
       await palette("step through raft by hand");
       await page.getByTestId("mail-room").waitFor();
       const roles = await Promise.all(hosts.map(async (host) => ({ host, leads: (await role(host)) === "leader" })));
       const s1 = roles.find((one) => one.leads)!.host;
       const [s2, s3, s4, s5] = hosts.filter((host) => host !== s1) as [string, string, string, string];
-      const lastOf = async (host: string): Promise<string> =>
-        (await lane(host).getByRole("gridcell").last().getAttribute("aria-label"))!.replace(`${host} `, "");
       await play(
         "all have the same log, and it is committed",
         () => true,
