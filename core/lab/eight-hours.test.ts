@@ -126,7 +126,7 @@ async function settled(): Promise<number> {
   }
 }
 
-it("a lab with ten thousand events a second keeps no more after eight hours than after two", { timeout: 120_000 }, async () => {
+it("a lab with ten thousand events a second keeps no more after eight hours than after two", async () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
   const clock = new ManualClock();
   const { spawn, started } = fakeMembers();

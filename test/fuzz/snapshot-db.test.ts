@@ -225,8 +225,10 @@ describe("a snapshot whose records lie", () => {
     await fc.assert(
       fc.asyncProperty(lies, fc.boolean(), async (what, bumps) => {
         const { disk, backend } = await lying(what);
+        // as in a member's snapshot: without the megabytes that the file has grown ahead
+        const size = backend.size();
         await backend.close();
-        const database = Buffer.from(disk.contentOf("/db"));
+        const database = disk.contentOf("/db").subarray(0, size);
         const path = join(folder, "snapshot.db");
         writeFileSync(path, Buffer.concat([database, createHash("sha256").update(database).digest()]));
         const dataDir = join(folder, `restored-${count++}`);

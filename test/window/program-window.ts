@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, onTestFailed, type TestContext } from "vitest";
-import { launchChromium } from "./browser.ts";
+import { CALM, launchChromium } from "./browser.ts";
 import { electronPath, openDesktopApp, WHAT_ELECTRON_NEEDS } from "./desktop-app.ts";
 import { addressOf } from "./program-address.ts";
 
@@ -32,7 +32,7 @@ async function inChromium(args: readonly string[], base: string, watch: (page: P
   const lab: ChildProcess = spawn(program, ["start", "--no-open", ...args], { stdio: ["ignore", "pipe", "inherit"], env });
   const url = addressOf(lab);
   const browser = await launchChromium();
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
+  const page = await browser.newPage(CALM);
   watch(page);
   await page.goto(await url);
   return {

@@ -25,7 +25,6 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     beforeAll(async () => {
       window = await ProgramWindow.open(PATIENCE.timeout);
       ({ page } = window);
-      await page.emulateMedia({ reducedMotion: "reduce" });
     }, 120_000);
     afterAll(() => window?.close(), 60_000);
     beforeEach((context) => window.pictureOnFailure(context));

@@ -11,7 +11,8 @@ import { CapturingTerminal } from "../../../core/hosts/shell/terminal.ts";
 import type { SmallWorld } from "../../../core/hosts/shell/testing/small-world.ts";
 
 const SCRIPT = "script.sh";
-const LIMIT_MS = 10_000;
+/** For a script that hangs. Three run in one process, and on a slow and busy machine one may hold up the others for ten seconds. */
+const LIMIT_MS = 60_000;
 /** What a shell that does not heed the end of its time still gets. */
 const GRACE_MS = 1000;
 /** Files that are no longer are told by their contents, so that a diff shows them. */

@@ -25,4 +25,6 @@ export interface Bug extends Fault {
   readonly scene: string;
   /** how many seeds it took, from 1 on, when that was last measured */
   readonly seeds: number;
+  /** where `npm test` begins to look, if a seed before it takes long to show the fault */
+  readonly quickSeed?: number;
 }

@@ -12,4 +12,6 @@ export const bug: Omit<Bug, "name"> = {
   ],
   scene: "power-cut",
   seeds: 1,
+  // in the first a follower that lost its log refuses the leader's appends for half a minute
+  quickSeed: 2,
 };
