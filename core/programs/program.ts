@@ -58,6 +58,8 @@ export interface ChildStreams {
   readonly stderr?: ProgramOutput;
   /** it inherits no variables but those that are given */
   readonly bare?: boolean;
+  /** its folder, where that is another than this program's */
+  readonly cwd?: string;
   /** ends the child, beside this program's own; its reason is the signal's name */
   readonly signal?: AbortSignal;
 }

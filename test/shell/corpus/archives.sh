@@ -139,3 +139,9 @@ echo 123 > d/size; echo 2 > d/content; touch -r d/same d/size d/content; chmod 6
 tar -df x.tar | sort; tar -dvf x.tar d/same d/size | sort; tar --compare -f x.tar d/mode; echo "code $?"; tar --diff -f x.tar none; echo "code $?"; tar -czf y.tgz d; tar -dzf y.tgz && echo "as it was"
 ### a large member that changed is not the last word
 mkdir d; seq 300000 > d/a; echo 1 > d/b; tar -cf x.tar d/a d/b; t=$(stat -c %y d/a); printf 9 | dd of=d/a conv=notrunc status=none; touch -d "$t" d/a; chmod 600 d/b; tar -df x.tar; tar -xOf x.tar d/a | head -n 1; rm x.tar d/a
+### members get other names
+mkdir -p etcd-v3/bin; echo 1 > etcd-v3/etcd; ln -s ../etcd-v3/etcd etcd-v3/l; tar --sort=name -cvf a.tar --transform 's,etcd-v3,rel,' etcd-v3; tar -tf a.tar
+mkdir o p; tar -xvf a.tar -C o --transform='s/rel/new/S' ; tar -xvf a.tar -C p --xform 's/(e)(tcd)/\U\1\E\2/x;s/BIN/b/i' --transform 's/l/L/g' --strip-components 1 --show-transformed-names rel/etcd rel/bin
+tar -tf a.tar --transform 's,^,x/,' --show-transformed-names; tar -cf b.tar --transform 'nonsense' o; echo $?; tar -cf - --transform 's;.*/;;' etcd-v3/etcd | tar -t
+### gzip named as a program
+echo 1 > f; tar -I gzip -cf a.tgz f; tar -tzf a.tgz; tar --use-compress-program='gzip -9' -cf b.tgz f; gzip -t b.tgz; tar -I /bin/gzip -tf b.tgz

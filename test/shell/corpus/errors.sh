@@ -111,3 +111,5 @@ read -z; echo "code $?"
 ### a pattern that fits nothing given to a command
 ls *.db; echo "code $?"
 cat *.db 2> /dev/null || echo "no databases"
+### a function for commands that are not there
+command_not_found_handle() { echo "no $1 ($#)"; x=1; return 9; }; frob a b; echo $? "$x"; frob | cat; ./frob; A=1 frob > f; cat f

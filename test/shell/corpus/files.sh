@@ -186,3 +186,11 @@ mkdir -p a/b; ln -s a/b l; cd l; basename "$PWD"; basename "$(pwd -P)"; cd ..; l
 ### a data folder is moved about
 mkdir -p s/m; echo 1 > s/m/db; cp -a s t; cp -a s t; cp -r s/. u; mv s/m s/m.bak-$(date +%Y -d @0); mv -f t/s t/m; cp -al u v; ln -sr u/m/db link; readlink link; ln -sfT u cur; mv -T u w; cp -b w/m/db v/x; cp -b w/m/db v/x; mv -vt v link; rmdir -p --ignore-fail-on-non-empty s/m.bak-1970; rm -rf -- "${d:-t}"/*; unlink cur; find . | sort
 unlink none; unlink w
+### room on the disk, by stat
+stat -f -c '%n %l' .; [ $(( $(stat -f --format='%a*%S' .) )) -gt 0 ] && echo room; stat -f . | sed 's/[0-9]\+ *//g; /ID:/d'; stat -ft . | wc -w; stat -f none; echo $?
+### a key is shredded
+echo secret > k.pem; shred -u k.pem; ls k.pem; echo 12345 > a; shred -z -n1 -x a; od -An -c a; shred -vfz -n 2 -u a; shred none; echo $?
+mkdir d; echo secret > d/key; ln d/key twin; shred -n 1 d/key; wc -c < twin; grep -c secret twin; shred -v -n0 --remove d/key; wc -c < twin; shred d; shred; shred -n x twin; echo $?
+echo abcdef > b; shred -n0 -z -s 2 b; od -An -c b; shred -v --remove=unlink -n0 b; : > e; shred -v e
+### what is named twice takes room once
+mkdir d; head -c 10000 /dev/zero > d/f; du -cb d/f d/f; du -clb d/f d/f

@@ -94,3 +94,6 @@ cmd > log 2>&1; cat log
 cmd 2>&1 | tee log2 | wc -l
 ### syslog's form
 printf '<%d>%s %s: %s\n' $((3 * 8 + 6)) "$(date -d @0 '+%b %e %T')" backup "all good"
+### colours where there is a terminal, and none under cron
+for t in xterm-256color dumb; do for c in bold sgr0 clear el "cup 2 3" "cuu 2" smul rmul civis cnorm "setaf 1" "setaf 9" "setaf 100" "setab 2" "setab 12" colors cols bel none; do tput -T $t $c | cat -v; echo " ${PIPESTATUS[0]}"; done; done
+env -u TERM tput bold; echo $?; TERM=nosuch tput bold; echo $?; COLUMNS=33 TERM=xterm tput cols; TERM=xterm tput colors

@@ -88,3 +88,5 @@ echo through > p &
 cat p
 wait
 rm p
+### xargs with its words in a file
+echo a b | xargs -a /dev/stdin echo; echo c > l; xargs -a l echo; xargs -a none echo; echo $?

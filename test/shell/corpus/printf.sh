@@ -68,3 +68,5 @@ echo -e 'one\c two'; echo
 ### halves are rounded to the even neighbour
 printf '%.0f %.0f %.1f %.1f %.0e %.2g %#g\n' 0.5 2.5 1.25 -0.75 2.5 0.125 1; printf '%.0f\n' 1e22
 seq -f '%.0f' 0.5 1 3; seq -f '%g' 999999 1000001; seq -f '%e' -1 0
+### precision counts bytes
+printf '%.2s|%.3s|%5.1s|💾\n' üö üö ü | od -An -tx1; echo -e '💾\xff' | od -An -tx1

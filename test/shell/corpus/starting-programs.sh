@@ -27,3 +27,8 @@ fallocate -l 10; echo "code $?"
 fallocate -l nonsense f; echo "code $?"
 fallocate -l 0 f; echo "code $?"
 fallocate -l 10 none/f; echo "code $?"
+### a script with the line ends of Windows
+printf '#!/bin/bash\r\necho hi\r\n' > s.sh; printf '#!/usr/bin/env bash\r\necho hi\r\n' > t.sh; chmod +x ?.sh; ./s.sh; echo $?; ./t.sh; echo $?; bash s.sh | od -c | head -1
+printf 'set -e\r\ncd .\r\n\r\necho a\r\n' > u.sh; bash u.sh; echo $?; sed -i 's/\r$//' ?.sh; ./s.sh; ./t.sh
+### a first line that names what is not there
+printf '#!/usr/bin/env nosuch\necho hi\n' > t.sh; chmod +x t.sh; ./t.sh; echo $?; PATH=$PWD:$PATH t.sh 2>&1 | cat; printf '#! /bin/bash -e \nfalse\necho on' > u.sh; chmod +x u.sh; ./u.sh; echo $?

@@ -300,3 +300,8 @@ grep started t | tr -d ' ' | cut -d'|' -f2,4 --output-delimiter=' ' | sort -k2; 
 printf '%s\n' 'm1 3.5.12 25MB' 'member10 3.5.9 1GB' | sort -k2V | column -t; printf 'a\tb\tlong name\n' | column -ts $'\t'; printf '1\n22\n' | sort -rn | nl -w1 -s') '; printf 'x=1\ny=22\n' | column -t -s= -o' = '
 ### sums and means
 printf '10\n20\n40\n' > f; paste -sd+ f | bc; echo "scale=2; ($(paste -sd+ f)) / $(wc -l < f)" | bc; sort -n f | sed -n '2p'; sort -n f | tail -n1; echo "$(sort -n f | head -n1)..$(sort -n f | tail -n1)"; echo "x=5; x*2; x^2" | bc; echo 'scale=3; 22/7' | bc -l; echo "5.5 > 5" | bc; printf '%.1f\n' "$(echo '10/4' | bc -l)"; bc <<< "scale=1; 1024*1024/1000"; echo "100 * 3 / 7" | bc; echo 'a=10;b=3;a%b' | bc
+### two manifests side by side
+printf 'a\nb\nc\n\n\tt\tu\nsame\ngone\nend\n' > x; printf 'a\nB\nc\n\nd\ne\nsame\nend\n    - --initial-cluster=m1=https://10.0.0.1:2380,m2=https://10.0.0.2:2380,m3=x\n' > y
+diff -y x y; diff -y -W 30 --suppress-common-lines x y; echo $?; diff -yt -W 41 x y; diff -y --left-column -W 50 y x; diff -y x x; echo $?; diff -y -W x x y; diff -yq x y; diff -yi -W 20 x y
+### sizes in a column keep its width
+printf 'a 1048576\nb   2048 x\n c\t1\n' | numfmt --field=2 --to=iec-i --suffix=B; printf ' 2048 a\n2048 b\n' | numfmt --to=iec

@@ -1,5 +1,5 @@
 /** df and mountpoint: how full the disk is, and where it is. All hosts of a lab share this machine's. */
-import { statfsSync } from "node:fs";
+import { type StatsFs, statfsSync } from "node:fs";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { statOf } from "./own-path.ts";
@@ -51,16 +51,21 @@ function blockOf(call: Tool): { readonly bytes: number; readonly title: string }
   return { bytes, title: `${given.replace(/^(?=[a-zA-Z])/, "1")}${/^\d+$/.test(given) ? "B" : ""}-blocks` };
 }
 
+/** The disk on which a file lies. One that the lab makes full is full for whoever asks here, too. @throws an error of the file system */
+export function diskOf({ io, shell }: Tool, path: string): StatsFs {
+  const disk = statfsSync(io.path(path));
+  const isFull = shell.world.faults.list().some(({ id }) => id === `disk-full:${shell.host.name}`);
+  return isFull ? Object.assign(disk, { bavail: 0, bfree: 0 }) : disk;
+}
+
 const percent = (used: number, all: number): string => (all === 0 ? "-" : `${Math.ceil((100 * used) / all)}%`);
 
 function df(call: Tool): void {
-  const { io, shell } = call;
+  const { io } = call;
   const fields = fieldsOf(call);
   const block = blockOf(call);
   const short = call.has("h") || call.has("H");
   const shown = (bytes: number): string => (short ? shortSize(bytes, call.has("H") ? 1000 : 1024) : String(Math.ceil(bytes / block.bytes)));
-  // a disk that the lab makes full is full for whoever asks here, too
-  const isFull = shell.world.faults.list().some(({ id }) => id === `disk-full:${shell.host.name}`);
   const title = (field: Field): string => {
     if (field === "size") return short ? "Size" : block.title;
     if (field === "avail") return short || call.has("output") ? "Avail" : TITLES.avail;
@@ -70,14 +75,14 @@ function df(call: Tool): void {
   for (const path of call.words.length === 0 ? ["/"] : call.words) {
     let disk;
     try {
-      disk = statfsSync(io.path(path));
+      disk = diskOf(call, path);
     } catch (error) {
       call.fail(`${named(path)}: ${fileError(error)}`);
       continue;
     }
     const size = disk.blocks * disk.bsize;
-    const free = isFull ? 0 : disk.bavail * disk.bsize;
-    const used = isFull ? size : size - disk.bfree * disk.bsize;
+    const free = disk.bavail * disk.bsize;
+    const used = size - disk.bfree * disk.bsize;
     const taken = disk.files - disk.ffree;
     const row: Readonly<Record<Field, string>> = {
       source: DISK,

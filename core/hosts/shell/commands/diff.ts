@@ -1,4 +1,4 @@
-/** diff as GNU's: line by line, in its normal form or with -u, and folder by folder with -r. */
+/** diff as GNU's: line by line, in its normal form, with -u or with -y, and folder by folder with -r. */
 import { posix } from "node:path";
 import { shownName } from "../../../ground/platform/node/file-names.ts";
 import { diffArrays } from "diff";
@@ -6,13 +6,15 @@ import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { patternOf } from "./find/file.ts";
 import { isFolder, statOf } from "./own-path.ts";
+import { Columns } from "./side-by-side.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { readdirSync } from "../../../ground/platform/rights/fs.ts";
 
 const SPEC =
   "u U,unified: q,brief s,report-identical-files r,recursive N,new-file i,ignore-case w,ignore-all-space b,ignore-space-change " +
   "Z,ignore-trailing-space B,ignore-blank-lines I,ignore-matching-lines: a,text L,label: x,exclude: strip-trailing-cr color:: normal d,minimal " +
-  "speed-large-files";
+  "speed-large-files y,side-by-side W,width: left-column suppress-common-lines t,expand-tabs";
+const WIDTH = 130;
 /** Files with more lines that differ are told as one block. */
 const MOST_EDITS = 5000;
 
@@ -96,6 +98,25 @@ function unified(a: Text, b: Text, all: readonly Change[], context: number): str
     .join("");
 }
 
+function sideBySide(call: Tool, a: Text, b: Text, all: readonly Change[]): string {
+  const columns = new Columns(Number(call.value("W") ?? WIDTH), !call.has("t"));
+  const end: Change = { a: [a.lines.length, a.lines.length], b: [b.lines.length, b.lines.length] };
+  let [text, atA, atB] = ["", 0, 0];
+  for (const change of [...all, end]) {
+    for (; atA < change.a[0] || atB < change.b[0]; atA++, atB++) {
+      const [left, right] = [atA < change.a[0] ? a.lines[atA] : undefined, atB < change.b[0] ? b.lines[atB] : undefined];
+      if (call.has("suppress-common-lines")) continue;
+      if (left === undefined) text += columns.row(left, ")", right);
+      else text += right === undefined || call.has("left-column") ? columns.row(left, "(", undefined) : columns.row(left, " ", right);
+    }
+    const [gone, come] = [a.lines.slice(...change.a), b.lines.slice(...change.b)];
+    for (let at = 0; at < Math.max(gone.length, come.length); at++)
+      text += columns.row(gone[at], at >= gone.length ? ">" : at >= come.length ? "<" : "|", come[at]);
+    [atA, atB] = [change.a[1], change.b[1]];
+  }
+  return text;
+}
+
 class Comparison {
   private readonly context: number | undefined;
   private readonly excluded: readonly RegExp[];
@@ -104,6 +125,7 @@ class Comparison {
   constructor(private readonly call: Tool) {
     const context = call.value("U");
     if (context !== undefined && !/^\d+$/.test(context)) throw new Refusal(`invalid context length '${context}'`, true);
+    if (!/^[1-9]\d*$/.test(call.value("W") ?? "1")) throw new Refusal(`invalid width '${call.value("W")!}'`, true);
     this.context = context !== undefined ? Number(context) : call.has("u") ? 3 : undefined;
     this.excluded = call.values("x").map((one) => patternOf(one, ""));
     this.ignored = call.values("I").map((one) => new RegExp(one));
@@ -144,11 +166,14 @@ class Comparison {
     if (textA === undefined || textB === undefined) return 2;
     const [a, b] = [textOf(textA), textOf(textB)];
     const all = textA === textB ? [] : changes(this.keys(a), this.keys(b)).filter((change) => this.counts(a, b, change));
+    const binary = !call.has("a") && (textA.includes("\0") || textB.includes("\0"));
+    const inColumns = call.has("y") && !binary && !call.has("q");
+    if (inColumns) io.stdout.write(head + sideBySide(call, a, b, all));
     if (all.length === 0) {
       if (call.has("s")) io.stdout.write(`Files ${nameA} and ${nameB} are identical\n`);
       return 0;
     }
-    const binary = !call.has("a") && (textA.includes("\0") || textB.includes("\0"));
+    if (inColumns) return 1;
     const [labelA, labelB] = call.values("L");
     if (binary || call.has("q")) io.stdout.write(`${binary && !call.has("q") ? "Binary files" : "Files"} ${nameA} and ${nameB} differ\n`);
     else if (this.context === undefined) io.stdout.write(head + normal(a, b, all));

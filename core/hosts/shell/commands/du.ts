@@ -50,7 +50,7 @@ class Usage {
     // what has several names is counted once
     const id = `${stats.dev}:${stats.ino}`;
     if (this.seen.has(id) && !call.has("l")) return 0;
-    if (stats.nlink > 1 || stats.isDirectory()) this.seen.add(id);
+    if (stats.nlink > 1 || stats.isDirectory() || call.words.length > 1) this.seen.add(id);
     const own = this.apparent ? (stats.isDirectory() ? 4096 : stats.size) : stats.blocks * 512;
     let [below, folders] = [0, 0];
     if (stats.isDirectory()) {

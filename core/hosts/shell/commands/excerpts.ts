@@ -4,6 +4,7 @@ import { pause } from "../../../ground/platform/pause.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { endlessDevice } from "./devices.ts";
 import { piecesOf } from "./pieces.ts";
+import { allProcesses } from "./processes.ts";
 import { quoted } from "./quoted.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
@@ -100,6 +101,8 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
     const options = new Arguments(argv, program === "tail" ? `${ENDS} follow,f,F::` : ENDS);
     const follows = options.has("follow");
     if (options.problem !== undefined) return refuse(`${options.problem}\nTry '${program} --help' for more information.`);
+    const pid = options.value("pid");
+    if (pid !== undefined && !/^\d+$/.test(pid)) return refuse(`invalid PID: ‘${pid}’`);
     const bytes = options.value("bytes");
     const amount = amountOf(bytes ?? options.value("lines") ?? "10");
     if (amount === undefined) return refuse(`invalid number of ${bytes === undefined ? "lines" : "bytes"}: ‘${bytes ?? options.value("lines")!}’`);
@@ -134,8 +137,11 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
         if (options.has("F")) seen.set(file, 0);
       }
     }
-    while (follows && seen.size > 0 && !io.signal.aborted) {
+    if (follows && seen.size === 0 && code !== 0) return refuse("no files remaining");
+    for (let goesOn = follows && seen.size > 0; goesOn && !io.signal.aborted;) {
       await pause(FOLLOW_MS, io.signal);
+      // what the process wrote last is still shown
+      goesOn = pid === undefined || allProcesses(shell).some((row) => row.pid === Number(pid));
       for (const [file, before] of seen) {
         // it may come back
         const text = file === "-" ? undefined : await read(io, shell, file).catch(() => undefined);
@@ -146,7 +152,7 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
         seen.set(file, text.length);
       }
     }
-    return follows ? 130 : code;
+    return follows && io.signal.aborted ? 130 : code;
   };
 }
 

@@ -1,8 +1,10 @@
-/** hostname, clear, history and env; and the names of all commands that tell of a machine. */
+/** Small commands that tell of a machine and its terminal, as hostname, uptime, getconf and history. */
 import { quote } from "../language/quote.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { availableParallelism, loadavg, uptime as upFor } from "node:os";
+import { availableParallelism, loadavg, totalmem, uptime as upFor } from "node:os";
 import { type Tool, tool } from "./tool.ts";
+
+const PAGE_BYTES = 4096;
 
 const say =
   (make: (shell: Parameters<ShellCommand>[1]) => string): ShellCommand =>
@@ -54,40 +56,41 @@ const uptime: ShellCommand = (io) => {
   return Promise.resolve(0);
 };
 
-async function env(call: Tool): Promise<number> {
-  const { io } = call;
-  const words = call.words.slice(call.words[0] === "-" ? 1 : 0);
-  const away = call.has("i") || call.words[0] === "-" ? Object.keys(io.env) : call.values("u");
-  const set: Record<string, string> = {};
-  while (/^[^=]+=/.test(words[0] ?? "")) {
-    const [, name, value] = /^([^=]+)=(.*)$/s.exec(words.shift()!)!;
-    set[name!] = value!;
-  }
-  if (words.length === 0) {
-    const kept = Object.entries(io.env).filter(([name]) => !away.includes(name) && !(name in set));
-    io.stdout.write([...kept, ...Object.entries(set)].map(([name, value]) => `${name}=${value}\n`).join(""));
-    return 0;
-  }
-  const kept = Object.entries(io.env).filter((entry): entry is [string, string] => entry[1] !== undefined && !away.includes(entry[0]));
-  return io.spawn?.(words, { ...Object.fromEntries(kept), ...set }, { bare: true }) ?? 127;
-}
-
-const printenv: ShellCommand = (io) => {
-  const names = io.argv.filter((word) => !word.startsWith("-"));
-  const end = io.argv.some((word) => word === "-0" || word === "--null") ? "\0" : "\n";
-  const found = names.length === 0 ? Object.entries(io.env).map(([name, value]) => `${name}=${value}`) : names.flatMap((name) => io.env[name] ?? []);
-  io.stdout.write(found.map((text) => `${text}${end}`).join(""));
-  return Promise.resolve(found.length < names.length ? 1 : 0);
+const SETTINGS: Readonly<Record<string, () => number>> = {
+  _NPROCESSORS_ONLN: availableParallelism,
+  _NPROCESSORS_CONF: availableParallelism,
+  _PHYS_PAGES: () => Math.floor(totalmem() / PAGE_BYTES),
+  PAGESIZE: () => PAGE_BYTES,
+  PAGE_SIZE: () => PAGE_BYTES,
+  LONG_BIT: () => 64,
+  CLK_TCK: () => 100,
+  ARG_MAX: () => 2_097_152,
+  HOST_NAME_MAX: () => 64,
+  NAME_MAX: () => 255,
+  PATH_MAX: () => 4096,
 };
 
+function getconf(call: Tool): void {
+  const name = call.operand(0);
+  if (Object.hasOwn(SETTINGS, name)) call.write(`${SETTINGS[name]!()}\n`);
+  else call.fail(`Unrecognized variable \`${name}'`);
+}
+
+/** By it scripts tell a person from cron. */
+function tty(call: Tool): number {
+  const is = call.io.stdinIsTerminal;
+  if (!call.has("s")) call.write(is ? "/dev/pts/0\n" : "not a tty\n");
+  return is ? 0 : 1;
+}
+
 export const commands: Commands = {
-  printenv,
   hostname: (io, shell) => say((its) => `${io.argv.includes("-i") || io.argv.includes("-I") ? its.host.address : its.host.name}\n`)(io, shell),
   // the lab's files lie on a machine that stays up
   sync: say(() => ""),
   clear: say(() => "\x1b[H\x1b[2J\x1b[3J"),
   history,
-  env: tool("env", "+i,ignore-environment u,unset:", env, 125),
+  getconf: tool("getconf", "", getconf, 2),
+  tty: tool("tty", "s,silent,quiet", tty, 2),
   nohup: starter([]),
   nice: starter(["-n"]),
   uptime,

@@ -169,7 +169,7 @@ async function numfmt(call: Tool): Promise<number> {
     return text.replace(/(\s*)(\S+)/g, (whole, blanks: string, field: string) => {
       if (!isWanted(++count)) return whole;
       const made = one(field);
-      return blanks.length > 1 || (blanks !== "" && count === 1) ? made.padStart(whole.length) : blanks + made;
+      return count === 1 ? made.padStart(blanks === "" ? 0 : whole.length) : ` ${made.padStart(whole.length - 1)}`;
     });
   };
   const header = call.has("header") ? Number(call.value("header") ?? 1) : 0;

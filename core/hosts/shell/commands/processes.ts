@@ -1,4 +1,5 @@
 /** pgrep, pidof, pkill and killall: over a host's services, and what its shells run. */
+import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProcessRow } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
@@ -35,13 +36,25 @@ function candidates(shell: ShellControl): ProcessRow[] {
   return allProcesses(shell).filter((row) => row.pid !== 1 && (services.some(({ pid }) => pid === row.pid) || !LEADING.test(row.command)));
 }
 
-const CRITERIA = "f,full x,exact i,ignore-case n,newest o,oldest u,U,euid,uid: c,count";
+const CRITERIA = "f,full x,exact i,ignore-case n,newest o,oldest u,U,euid,uid: c,count F,pidfile:";
+
+function pidIn({ io }: Tool, file: string): number {
+  try {
+    const [pid] = /^\d+(?=\s|$)/.exec(readFileSync(io.path(file), "utf8")) ?? [];
+    if (pid !== undefined) return Number(pid);
+  } catch {
+    // procps does not say why
+  }
+  throw new Refusal("pidfile not valid", true);
+}
 
 function matching(call: Tool): ProcessRow[] {
-  const [[text], user] = [call.words, call.value("u")];
-  if (text === undefined && user === undefined) throw new Refusal("no matching criteria specified");
+  const [[text], user, file] = [call.words, call.value("u"), call.value("F")];
+  const pid = file === undefined ? undefined : pidIn(call, file);
+  if (text === undefined && user === undefined && pid === undefined) throw new Refusal("no matching criteria specified");
   const pattern = new RegExp(call.has("x") ? `^(?:${text})$` : (text ?? ""), call.has("i") ? "i" : "");
   const rows = candidates(call.shell)
+    .filter((row) => pid === undefined || row.pid === pid)
     .filter((row) => pattern.test(call.has("f") ? row.command : programName(row)) && (user === undefined || row.user === call.accounts.user(user)?.name))
     .sort((a, b) => a.startedAt - b.startedAt);
   if (call.has("c")) call.write(`${rows.length}\n`);

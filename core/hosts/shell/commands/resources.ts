@@ -1,6 +1,7 @@
-/** free and uname: what a host has of memory, and what it is. All hosts of a lab share this machine's. */
+/** free, uname and arch: what a host has of memory, and what it is. All hosts of a lab share this machine's. */
 import { arch, freemem, totalmem } from "node:os";
 import type { Commands, ShellCommand } from "./command.ts";
+import { type Tool, tool } from "./tool.ts";
 
 /** Upwards, as free rounds. */
 function human(bytes: number, unit = ""): string {
@@ -22,24 +23,14 @@ const free: ShellCommand = (io) => {
 
 export const RELEASE = "6.1.0-lab";
 
-const uname: ShellCommand = (io, shell) => {
-  const machine = { x64: "x86_64", arm64: "aarch64" }[arch() as string] ?? arch();
-  const parts: readonly (readonly [string, string])[] = [
-    ["s", "Linux"],
-    ["n", shell.host.name],
-    ["r", RELEASE],
-    ["v", "#1 SMP Quorum Lab"],
-    ["m", machine],
-    ["o", "GNU/Linux"],
-  ];
-  const flags = io.argv.join("").replace(/-/g, "") || "s";
-  io.stdout.write(
-    `${parts
-      .filter(([flag]) => flags.includes("a") || flags.includes(flag))
-      .map(([, text]) => text)
-      .join(" ")}\n`,
-  );
-  return Promise.resolve(0);
-};
+const MACHINE = { x64: "x86_64", arm64: "aarch64" }[arch() as string] ?? arch();
+const UNAME = "a,all s,kernel-name n,nodename r,kernel-release v,kernel-version m,machine p,processor i,hardware-platform o,operating-system";
 
-export const commands: Commands = { free, uname };
+function uname(call: Tool): void {
+  call.noMoreThan(0);
+  const parts = { s: "Linux", n: call.shell.host.name, r: RELEASE, v: "#1 SMP Quorum Lab", m: MACHINE, p: "unknown", i: "unknown", o: "GNU/Linux" };
+  const asked = Object.entries(parts).flatMap(([flag, text]) => ((call.has("a") ? text !== "unknown" : call.has(flag)) ? [text] : []));
+  call.write(`${asked.join(" ") || parts.s}\n`);
+}
+
+export const commands: Commands = { free, uname: tool("uname", UNAME, uname), arch: tool("arch", "", (call) => call.write(`${MACHINE}\n`)) };

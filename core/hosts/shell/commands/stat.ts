@@ -2,9 +2,10 @@
 import type { Stats } from "node:fs";
 import type { FsStat } from "just-bash";
 import type { Commands } from "./command.ts";
+import { diskOf } from "./df.ts";
 import { modeText } from "./ls/long.ts";
 import { ownStat, statOf, whyAbsent } from "./own-path.ts";
-import { Refusal, type Tool, tool } from "./tool.ts";
+import { type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 
 /** "%Ln" is ours: the name and where it leads, without quotes. */
@@ -18,6 +19,13 @@ Change: %z
  Birth: %w
 `;
 const TERSE = "%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %W %o\n";
+const DISK_WHOLE = `  File: "%n"
+    ID: %-8i Namelen: %-7l Type: %T
+Block size: %-10s Fundamental block size: %S
+Blocks: Total: %-10b Free: %-10f Available: %a
+Inodes: Total: %-10c Free: %d
+`;
+const DISK_TERSE = "%n %i %l %t %s %S %b %f %a %c %d\n";
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", "\\": "\\", '"': '"', "0": "\0" };
 
 type Looked = FsStat & Pick<Stats, "ino" | "nlink" | "dev" | "blocks" | "atimeMs" | "ctimeMs" | "birthtimeMs"> & Record<"u" | "g" | "U" | "G", string>;
@@ -49,7 +57,7 @@ function kindOf({ isDirectory, isSymbolicLink, size }: Looked): string {
   return isSymbolicLink ? "symbolic link" : size === 0 ? "regular empty file" : "regular file";
 }
 
-function directive(letter: string, name: string, target: string, file: Looked): string {
+function ofFile(letter: string, name: string, target: string, file: Looked): string {
   const modified = file.mtime.getTime();
   switch (letter) {
     case "a":
@@ -117,27 +125,38 @@ function directive(letter: string, name: string, target: string, file: Looked): 
   }
 }
 
-function formatted(format: string, name: string, target: string, file: Looked): string {
+/** Every host has one disk, of ext4. */
+function ofDisk(call: Tool, name: string): (letter: string) => string {
+  const { bavail: a, blocks: b, files: c, ffree: d, bfree: f, bsize } = diskOf(call, "/");
+  const known: Readonly<Record<string, string | number>> = { a, b, c, d, f, i: 0, l: 255, n: name, s: bsize, S: bsize, t: "ef53", T: "ext2/ext3" };
+  return (letter) => String(known[letter] ?? "?");
+}
+
+function formatted(format: string, directive: (letter: string) => string): string {
   return format.replace(/%(%|([-0]?)(\d*)(?:\.\d+)?([HL]?[a-zA-Z]))/g, (_whole, what: string, flag: string, width: string, letter: string) => {
     if (what === "%") return "%";
-    const text = directive(letter, name, target, file);
+    const text = directive(letter);
     return flag === "-" ? text.padEnd(Number(width)) : text.padStart(Number(width), flag === "0" ? "0" : " ");
   });
 }
 
 async function stat(call: Tool): Promise<void> {
   const { io, shell } = call;
-  if (call.has("f")) throw new Refusal("file systems are not told of here: df tells how full they are");
   call.operand(0);
-  const printf = call.value("printf")?.replace(/\\(.)/g, (whole, letter: string) => ESCAPES[letter] ?? whole);
+  const printf = call.value("printf")?.replace(/\\(.)/g, (escape, letter: string) => ESCAPES[letter] ?? escape);
   const line = call.value("c");
-  const format = printf ?? (line !== undefined ? `${line}\n` : call.has("t") ? TERSE : WHOLE);
-  const follow = call.has("L");
+  const [terse, whole] = call.has("f") ? [DISK_TERSE, DISK_WHOLE] : [TERSE, WHOLE];
+  const format = printf ?? (line !== undefined ? `${line}\n` : call.has("t") ? terse : whole);
+  const follow = call.has("L") || call.has("f");
   for (const name of call.words) {
     const path = shell.fileSystem.resolvePath(io.cwd, name);
     const known = await (follow ? shell.fileSystem.stat(path) : shell.fileSystem.lstat(path)).catch(() => undefined);
-    if (known === undefined) call.fail(`cannot statx ${quoted(name)}: ${whyAbsent(call.io, name)}`);
-    else io.stdout.write(formatted(format, name, known.isSymbolicLink ? await shell.fileSystem.readlink(path) : "", look(call, path, known, follow)));
+    if (known === undefined) call.fail(`cannot ${call.has("f") ? "read file system information for" : "statx"} ${quoted(name)}: ${whyAbsent(call.io, name)}`);
+    else if (call.has("f")) io.stdout.write(formatted(format, ofDisk(call, name)));
+    else {
+      const [target, file] = [known.isSymbolicLink ? await shell.fileSystem.readlink(path) : "", look(call, path, known, follow)];
+      io.stdout.write(formatted(format, (letter) => ofFile(letter, name, target, file)));
+    }
   }
 }
 

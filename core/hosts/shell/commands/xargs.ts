@@ -1,5 +1,7 @@
 /** xargs: words from the input, as arguments of a command. */
 import type { Commands, ShellCommand } from "./command.ts";
+import { piecesOf } from "./pieces.ts";
+import { fileError } from "../../../programs/text/file-errors.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 interface Options {
@@ -105,8 +107,12 @@ const xargs: ShellCommand = async (io, shell) => {
     return 1;
   }
   const parts: Buffer[] = [];
-  if (options.file !== undefined) parts.push(Buffer.from(await shell.fileSystem.readFileBuffer(shell.fileSystem.resolvePath(io.cwd, options.file))));
-  else for await (const part of io.stdin) parts.push(part);
+  try {
+    for await (const part of piecesOf(options.file ?? "-", io, shell)) parts.push(part);
+  } catch (error) {
+    io.stderr.write(`xargs: Cannot open input file ‘${options.file ?? "-"}’: ${fileError(error)}\n`);
+    return 1;
+  }
   const { command, place, shown, side } = options;
   const made = rounds(Buffer.concat(parts).toString("utf8"), options);
   if (made === undefined) {

@@ -9,7 +9,8 @@ export type Found =
   | { readonly kind: "program"; readonly path: string; readonly program: Program }
   /** `words` stand in front of the file's path */
   | { readonly kind: "script"; readonly path: string; readonly words: readonly string[] }
-  | { readonly kind: "problem"; readonly message: string; readonly code: number };
+  /** `byEnv`: the first line's env says it, and not the shell */
+  | { readonly kind: "problem"; readonly message: string; readonly code: number; readonly byEnv?: boolean };
 
 /** Folders in which a host has the lab's programs, whatever else lies there. */
 const PROGRAM_FOLDER = /^\/(?:usr\/)?s?bin$/;
@@ -32,7 +33,7 @@ export class Lookup {
       if (program !== undefined) return program;
       const found = this.file(`${folder || "."}/${name}`, cwd);
       // one that may be run and cannot says why; all others are passed over
-      if (found.kind === "script" || (found.kind === "problem" && found.message.startsWith("cannot execute"))) return found;
+      if (found.kind === "script" || (found.kind === "problem" && (found.byEnv === true || found.message.startsWith("cannot execute")))) return found;
     }
     return path === undefined || path === "" ? { kind: "problem", message: "No such file or directory", code: 127 } : NOT_FOUND;
   }
@@ -62,13 +63,14 @@ export class Lookup {
     if (!start.startsWith("#!")) {
       return text.subarray(0, 80).includes(0) ? problem("cannot execute binary file: Exec format error", 126) : { kind: "script", path, words: ["bash"] };
     }
-    const [, interpreter = "", flag = ""] = /^#!\s*(\S+)[ \t]*(.*)/.exec(start) ?? [];
+    // the CR of a line from Windows belongs to the last word, as for Linux
+    const [, interpreter = "", flag = ""] = /^#![ \t]*([^ \t\n]+)[ \t]*([^\n]*?)[ \t]*(?:\n|$)/.exec(start) ?? [];
     // env takes the words apart only when it is told to
-    const words = interpreter.endsWith("/env") ? flag.replace(/^-S\s*/, "").split(/\s+/) : [interpreter, ...(flag.trim() === "" ? [] : [flag.trim()])];
+    const words = interpreter.endsWith("/env") ? flag.replace(/^-S\s*/, "").split(/[ \t]+/) : [interpreter, ...(flag === "" ? [] : [flag])];
     const name = words[0]!.split("/").at(-1)!;
     if (this.programs.has(name) || /^(ba|da|a|z)?sh$/.test(name)) return { kind: "script", path, words: [name, ...words.slice(1)] };
-    return interpreter.endsWith("/env")
-      ? problem(`/usr/bin/env: ‘${name}’: No such file or directory`, 127)
-      : problem("cannot execute: required file not found", 127);
+    if (!interpreter.endsWith("/env")) return problem("cannot execute: required file not found", 127);
+    const hint = name.includes("\r") ? `\n${interpreter}: use -[v]S to pass options in shebang lines` : "";
+    return { kind: "problem", message: `${interpreter}: ‘${name.replace("\r", "\\r")}’: No such file or directory${hint}`, code: 127, byEnv: true };
   }
 }

@@ -91,10 +91,3 @@ export function escapesRead(text: string, stops = false, zero = false): { readon
 function byte(code: number): string {
   return String.fromCharCode(code < 0x80 ? code : 0xdc00 + code);
 }
-
-/** Text as the bytes that it stands for. */
-export function bytesOf(text: string): Buffer {
-  if (!/[\udc80-\udcff]/.test(text)) return Buffer.from(text);
-  const parts = text.split(/((?<![\ud800-\udbff])[\udc80-\udcff])/);
-  return Buffer.concat(parts.map((part, at) => (at % 2 === 1 ? Buffer.from([part.charCodeAt(0) - 0xdc00]) : Buffer.from(part))));
-}

@@ -1,6 +1,7 @@
 /** printf(1): the format again and again until its arguments are used up. */
 import { formatted } from "../../../programs/dates/format.ts";
 import { zoneOf } from "../../../programs/dates/zones.ts";
+import { bytesOf, sizeOf, textOf } from "../../../programs/text/bytes.ts";
 import { exponential, fixed, general } from "../../../programs/text/number-format.ts";
 import { escapesRead } from "./operations.ts";
 import { backslashQuoted } from "./quote.ts";
@@ -60,7 +61,7 @@ export function printed(format: string, args: readonly string[], zone?: string):
 
 function padded(text: string, flags: string, width: number, zeros: boolean): string {
   // bash counts bytes here
-  const length = Buffer.byteLength(text);
+  const length = sizeOf(text);
   if (length >= width) return text;
   if (flags.includes("-")) return text + " ".repeat(width - length);
   if (!zeros || !flags.includes("0")) return " ".repeat(width - length) + text;
@@ -75,7 +76,7 @@ interface Piece {
 }
 
 function one(letter: string, flags: string, precision: number | undefined, value: string | undefined, errors: string[]): Piece {
-  const cut = (text: string): string => (precision === undefined || precision < 0 ? text : [...text].slice(0, precision).join(""));
+  const cut = (text: string): string => (precision === undefined || precision < 0 ? text : textOf(bytesOf(text).subarray(0, precision)));
   switch (letter) {
     case "s":
       return { text: cut(value ?? ""), number: false };

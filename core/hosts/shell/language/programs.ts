@@ -54,6 +54,10 @@ export class Programs {
     if (BUILT_IN.has(name.replace(/^\/(?:usr\/)?bin\//, "")))
       return this.startShell({ ...start, argv: ["bash", "-c", '"$0" "$@"', name.split("/").at(-1)!, ...rest] });
     const found = this.lookup.find(name, start.env["PATH"] ?? start.search, start.cwd);
+    if (found.kind === "problem" && found.byEnv === true) {
+      start.descriptors.get(2)?.output?.write(Buffer.from(`${found.message}\n`));
+      return found.code;
+    }
     if (found.kind === "problem") return found;
     if (found.kind === "script") {
       const argv = [...found.words, found.path, ...rest];
@@ -115,6 +119,7 @@ export class Programs {
         ...parent,
         search: "/bin:/usr/bin",
         argv,
+        cwd: streams.cwd ?? parent.cwd,
         env: { ...(streams.bare === true ? {} : parent.env), ...env },
         descriptors,
         process,

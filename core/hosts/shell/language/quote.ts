@@ -34,6 +34,9 @@ export function traceQuoted(text: string): string {
   return /[\s'"\\$`&|;<>()*?[\]{}!^~#=]/.test(text) && !/^[\w@%+=:,./-]+$/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : text;
 }
 
+/** A name in one of bash's complaints: what does not print is shown, as the CR of a line from Windows. */
+export const printable = (name: string): string => (unprintable(name) ? ansiQuoted(name) : name);
+
 export function wholeQuoted(text: string): string {
   return unprintable(text) ? ansiQuoted(text) : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -5,7 +5,7 @@ import { builtins, declaring } from "./builtins/index.ts";
 import { ReturnJump, ShellError, SignalJump } from "./jumps.ts";
 import { store } from "./parameters.ts";
 import type { Process } from "./processes.ts";
-import { traceQuoted } from "./quote.ts";
+import { printable, traceQuoted } from "./quote.ts";
 import type { Shell, ShellFunction } from "./shell.ts";
 import { wordOf } from "./syntax.ts";
 import type { Given, Scope } from "./variables.ts";
@@ -14,6 +14,8 @@ import { turn, trap } from "./traps.ts";
 import { inForeground } from "./foreground.ts";
 
 const NESTED_MAX = 5000;
+/** A function of this name is called in the place of a command that is not there. */
+const NOT_FOUND = "command_not_found_handle";
 
 export async function simple(run: Evaluator, node: Command): Promise<void> {
   const { shell } = run;
@@ -169,7 +171,13 @@ async function program(run: Evaluator, argv: readonly string[], env: Readonly<Re
       umask: shell.umask,
     });
     if (typeof ended === "number") return ended;
-    shell.complain(`${argv[0]}: ${ended.message}`);
+    if (ended.message === "command not found" && shell.functions.has(NOT_FOUND) && !shell.calls.some(({ name }) => name === NOT_FOUND))
+      return await run.beside(
+        () => undefined,
+        (child) => called(child, [NOT_FOUND, ...argv], { given: [], scope: new Map() }),
+        process,
+      );
+    shell.complain(`${printable(argv[0]!)}: ${ended.message}`);
     if (ended.message === "command not found" && shell.calls.length === 0) run.place.onUnknown?.(argv[0]!);
     return ended.code;
   } finally {

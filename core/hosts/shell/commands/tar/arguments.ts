@@ -7,7 +7,7 @@ const SPEC =
   "preserve-permissions,p,same-permissions keep-old-files,k skip-old-files overwrite unlink-first,U touch,m dereference,h sparse,S recursion " +
   "no-recursion remove-files numeric-owner same-owner no-same-owner,o no-same-permissions one-file-system ignore-failed-read wildcards no-wildcards " +
   "null full-time xattrs acls selinux bzip2,j xz,J zstd file,f: directory,C: files-from,T: exclude: exclude-from,X: strip-components: owner: group: " +
-  "mtime: format,H: sort: blocking-factor,b: warning:";
+  "mtime: format,H: sort: blocking-factor,b: warning: transform,xform: show-transformed-names,show-stored-names use-compress-program,I:";
 
 export type Verb = "create" | "extract" | "list" | "compare" | "append" | "update";
 
@@ -32,6 +32,7 @@ export interface Arguments {
   readonly late: readonly string[];
   has(option: string): boolean;
   value(option: string): string | undefined;
+  values(option: string): readonly string[];
 }
 
 export class Misuse extends Error {
@@ -54,7 +55,12 @@ function withDashes(argv: readonly string[]): readonly string[] {
 
 /** @param linesOf a file's, for -X @throws Misuse */
 export function readArguments(argv: readonly string[], linesOf: (file: string) => readonly string[]): Arguments {
-  const options = new Options(withDashes(argv), SPEC);
+  const first = new Options(withDashes(argv), SPEC);
+  // any packer but gzip is refused as the others are
+  const packer = first
+    .value("use-compress-program")
+    ?.replace(/^\s*(?:\S*\/)?(\S*).*/s, (_, name: string) => (/^(?:gzip|gunzip|pigz)$/.test(name) ? "--gzip" : "--xz"));
+  const options = packer === undefined ? first : new Options([packer, ...withDashes(argv)], SPEC);
   if (options.problem !== undefined) throw new Misuse(options.problem);
   const verbs = VERBS.filter((verb) => options.has(verb));
   if (verbs.length === 0) throw new Misuse("You must specify one of the '-Acdtrux', '--delete' or '--test-label' options", 2);

@@ -165,7 +165,7 @@ class Packer {
     const isNew = common.at > (this.times.get(path) ?? -Infinity);
     const twin = this.first.get(stats.ino);
     if (stats.isDirectory()) {
-      if (isNew) await this.add(add, { ...common, path: path.replace(/\/?$/, "/"), kind: "folder" }, name);
+      if (isNew) await this.add(add, { ...common, kind: "folder" }, name);
       if (member.recurses)
         for (const child of readdirSync(real).map(shownName).sort())
           await this.one(join(real, storedName(child)), posix.normalize(name) === "/" ? `/${child}` : `${name}/${child}`, member, add);
@@ -179,10 +179,12 @@ class Packer {
     this.done.push({ real, isFolder: stats.isDirectory() });
   }
 
-  private async add(add: AddEntry, entry: TarEntry, name: string, data?: Readable): Promise<void> {
+  private async add(add: AddEntry, found: TarEntry, name: string, data?: Readable): Promise<void> {
     const { asked, io, file } = this.run;
-    if (asked.verbosity > 0) (file === "-" ? io.stderr : io.stdout).write(this.run.line({ ...entry, path: name }, asked.verbosity > 1));
-    await add(entry, data);
+    const entry = this.run.transformed(found);
+    const shown = asked.has("show-transformed-names") ? entry : { ...found, path: name };
+    if (asked.verbosity > 0) (file === "-" ? io.stderr : io.stdout).write(this.run.line(shown, asked.verbosity > 1));
+    await add(entry.kind === "folder" ? { ...entry, path: entry.path.replace(/\/?$/, "/") } : entry, data);
   }
 
   private async file(add: AddEntry, entry: TarEntry, name: string, real: string): Promise<void> {

@@ -9,6 +9,7 @@ import type { TarEntry, TarOwner } from "../../tar-archive.ts";
 import type { HostFiles } from "../../world.ts";
 import { unfollowed } from "../unfollowed.ts";
 import type { Arguments } from "./arguments.ts";
+import { transformOf } from "./transform.ts";
 import { Accounts } from "../../accounts.ts";
 
 /** It cannot go on. */
@@ -22,6 +23,8 @@ export const ROOT: TarOwner = { user: "root", group: "root", uid: 0, gid: 0 };
 
 export class Run {
   code = 0;
+  /** A member under the name that --transform gives it. */
+  readonly transformed: (entry: TarEntry) => TarEntry;
   private readonly said = new Set<string>();
   private width = MIDDLE_WIDTH;
 
@@ -30,7 +33,9 @@ export class Run {
     readonly asked: Arguments,
     private readonly files: HostFiles,
     readonly accounts = new Accounts(files),
-  ) {}
+  ) {
+    this.transformed = transformOf(asked.values("transform"));
+  }
 
   /** of the archive; "-" is a stream */
   get file(): string {

@@ -40,13 +40,15 @@ export async function unpack(run: Run, members: readonly Member[]): Promise<void
   const out = extracts && asked.has("to-stdout") ? io.stderr : io.stdout;
   let isInside = false;
   try {
-    for await (const [entry, data] of readTar(await bytesOf(run))) {
+    for await (const [stored, data] of readTar(await bytesOf(run))) {
       isInside = true;
       io.signal.throwIfAborted();
-      if (!selection.has(entry.path) || isExcluded(entry.path, asked.excluded)) continue;
+      if (!selection.has(stored.path) || isExcluded(stored.path, asked.excluded)) continue;
+      const entry = run.transformed(stored);
       const name = extracts ? extraction.nameOf(entry) : entry.path;
       if (name === undefined) continue;
-      if (lists || asked.verbosity > 0) out.write(run.line(entry, asked.verbosity > (lists ? 0 : 1)));
+      if (lists || asked.verbosity > 0)
+        out.write(run.line(asked.has("show-transformed-names") ? { ...entry, path: name } : stored, asked.verbosity > (lists ? 0 : 1)));
       if (extracts) await extraction.one(entry, name, data);
       else if (!lists) await compare(run, entry, data);
     }

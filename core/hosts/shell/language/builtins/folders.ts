@@ -1,6 +1,7 @@
 /** cd, pwd, pushd, popd and dirs. */
 import { posix } from "node:path";
 import { fileError } from "../../../../programs/text/file-errors.ts";
+import { printable } from "../quote.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 import { accessSync, constants, statSync } from "../../../../ground/platform/rights/fs.ts";
 
@@ -46,7 +47,7 @@ function cd(call: BuiltinCall): number {
     return 0;
   }
   const problem = name === "" ? undefined : go(call, name);
-  if (problem !== undefined) return fail(`${name}: ${problem}`);
+  if (problem !== undefined) return fail(`${printable(name)}: ${problem}`);
   if (word === "-") out(`${shell.cwd}\n`);
   return 0;
 }

@@ -1,6 +1,7 @@
 /** echo and printf. */
 import { assign } from "../parameters.ts";
-import { bytesOf, escapesRead } from "../operations.ts";
+import { bytesOf } from "../../../../programs/text/bytes.ts";
+import { escapesRead } from "../operations.ts";
 import { printed } from "../printf.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 

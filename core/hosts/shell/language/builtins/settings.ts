@@ -70,11 +70,16 @@ function set({ argv, shell, out }: BuiltinCall): number {
     if (!/^[-+]./.test(word)) break;
     words.shift();
     const on = word.startsWith("-");
+    // before any of them counts: `set -e` with a CR behind it sets nothing
+    const wrong = [...word.slice(1)].find((letter) => letter !== "o" && !OPTIONS.some(([, known]) => known === letter));
+    if (wrong !== undefined) {
+      shell.complain(`set: ${word.slice(0, 1)}${wrong}: invalid option\nset: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]`);
+      return 2;
+    }
     for (const letter of word.slice(1)) {
       if (letter !== "o") {
-        if (turnOption(shell.options, letter, on) !== undefined) continue;
-        shell.complain(`set: ${word.slice(0, 1)}${letter}: invalid option\nset: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]`);
-        return 2;
+        turnOption(shell.options, letter, on);
+        continue;
       }
       const name = words.shift();
       if (name === undefined) {

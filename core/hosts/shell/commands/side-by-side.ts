@@ -1,0 +1,50 @@
+/** The form of `diff -y`: two columns, and a sign between them where they differ. */
+
+const TAB = 8;
+const GUTTER = 3;
+
+export class Columns {
+  /** how wide each is */
+  private readonly half: number;
+  /** where the second begins */
+  private readonly second: number;
+
+  /** @param tabs false: blanks stand for them */
+  constructor(
+    width: number,
+    private readonly tabs: boolean,
+  ) {
+    const step = tabs ? TAB : 1;
+    const offset = Math.floor((width + step + GUTTER) / (2 * step)) * step;
+    this.half = Math.max(0, Math.min(offset - GUTTER, width - offset));
+    this.second = this.half > 0 ? offset : width;
+  }
+
+  /** @param sign " " for a line of both; a side that has none is undefined */
+  row(left: string | undefined, sign: string, right: string | undefined): string {
+    const first = this.cut(left ?? "");
+    let { text, column } = first;
+    if (sign !== " ") {
+      const middle = Math.floor((this.half + this.second - 1) / 2);
+      text += this.blanks(column, middle) + sign;
+      column = middle + 1;
+    }
+    return right === undefined || right === "" ? `${text}\n` : `${text}${this.blanks(column, this.second)}${this.cut(right).text}\n`;
+  }
+
+  private cut(line: string): { readonly text: string; readonly column: number } {
+    let [text, column] = ["", 0];
+    for (const char of line) {
+      const next = char === "\t" ? column + TAB - (column % TAB) : column + 1;
+      if (next > this.half || (char === "\t" && next === this.half)) break;
+      text += char === "\t" && !this.tabs ? " ".repeat(next - column) : char;
+      column = next;
+    }
+    return { text, column };
+  }
+
+  private blanks(from: number, to: number): string {
+    const tabs = this.tabs ? Math.floor(to / TAB) - Math.floor(from / TAB) : 0;
+    return tabs > 0 ? "\t".repeat(tabs) + " ".repeat(to % TAB) : " ".repeat(Math.max(0, to - from));
+  }
+}
