@@ -1,6 +1,6 @@
 /** Probes as the kubelet makes them from its host: an HTTP request whose certificate nobody judges, or a connection. */
 import { get as getHttp } from "node:http";
-import { get as getHttps } from "node:https";
+import { Agent, get as getHttps } from "node:https";
 import { connect } from "node:net";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import type { ProbeAnswer } from "./prober.ts";
@@ -8,6 +8,8 @@ import type { Probe } from "./static-pod.ts";
 import { dialWords } from "../../ground/tls/dial-words.ts";
 
 const BODY_CHARS_MAX = 1024;
+/** The kubelet connects anew each time. Here all hosts share one laptop, and the handshakes were most of what a lab at rest did. */
+const kept = new Agent({ keepAlive: true });
 
 /** What a probe asks for, and where. */
 type Target = Pick<Probe, "way" | "scheme" | "host" | "port" | "path">;
@@ -30,12 +32,11 @@ function httpProbe(probe: Target, at: { readonly host: string; readonly port: nu
     port: at.port,
     path: probe.path,
     timeout: timeoutMs,
-    agent: false as const,
-    headers: { host: `${probe.host}:${probe.port}`, "user-agent": "kube-probe/1.32", connection: "close" },
+    headers: { host: `${probe.host}:${probe.port}`, "user-agent": "kube-probe/1.32" },
   };
   return new Promise((resolve) => {
     const fail = (why: string): void => resolve({ ok: false, output: `Get ${JSON.stringify(url)}: ${why}` });
-    const request = probe.scheme === "HTTPS" ? getHttps({ ...options, rejectUnauthorized: false }) : getHttp(options);
+    const request = probe.scheme === "HTTPS" ? getHttps({ ...options, agent: kept, rejectUnauthorized: false }) : getHttp({ ...options, agent: false });
     request.on("response", (response) => {
       const code = response.statusCode ?? 0;
       let text = "";
@@ -48,11 +49,17 @@ function httpProbe(probe: Target, at: { readonly host: string; readonly port: nu
       );
       response.on("error", (error) => fail(error.message));
     });
+    let isLate = false;
     request.on("timeout", () => {
+      isLate = true;
       fail("context deadline exceeded (Client.Timeout exceeded while awaiting headers)");
       request.destroy();
     });
-    request.on("error", (error: NodeJS.ErrnoException) => fail(dialWords(error, `${probe.host}:${probe.port}`)));
+    request.on("error", (error: NodeJS.ErrnoException) => {
+      // a connection that has ended meanwhile says nothing of who listens now
+      if (request.reusedSocket && !isLate) resolve(httpProbe(probe, at, timeoutMs));
+      else fail(dialWords(error, `${probe.host}:${probe.port}`));
+    });
   });
 }
 

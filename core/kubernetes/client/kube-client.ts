@@ -4,7 +4,7 @@ import { Agent, request } from "node:https";
 import { isIP } from "node:net";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import { checkServerIdentity } from "node:tls";
+import { checkServerIdentity, createSecureContext } from "node:tls";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import { dialWords } from "../../ground/tls/dial-words.ts";
 import type { KubeObject } from "../schema/index.ts";
@@ -27,7 +27,7 @@ export interface Asked {
 
 export class KubeClient {
   /** A connection that has shown a certificate is that certificate's user, whatever token comes over it. */
-  private readonly agents = { own: new Agent({ keepAlive: true }), plain: new Agent({ keepAlive: true }) };
+  private readonly agents = new Map<"own" | "plain", Agent>();
   private closed = false;
 
   /** @param userAgent such as kubelet/v1.32.4 */
@@ -39,7 +39,7 @@ export class KubeClient {
 
   close(): void {
     this.closed = true;
-    for (const agent of Object.values(this.agents)) agent.destroy();
+    for (const agent of this.agents.values()) agent.destroy();
   }
 
   /** @param path with its query @throws ApiError */
@@ -105,7 +105,7 @@ export class KubeClient {
     timeout: number,
   ): { readonly sent: ClientRequest; readonly answer: Promise<IncomingMessage> } {
     if (this.closed) throw new Error("context canceled");
-    const { server, ca, cert, key, token } = this.access;
+    const { server, ca, cert, token } = this.access;
     const { hostname, host, port } = new URL(server);
     const payload = body === undefined ? undefined : Buffer.from(JSON.stringify(body));
     const bearer = as?.token ?? token;
@@ -124,14 +124,22 @@ export class KubeClient {
       },
       servername: isIP(hostname) === 0 ? hostname : "",
       checkServerIdentity: (_, certificate) => checkServerIdentity(hostname, certificate),
-      ...(ca === undefined ? { rejectUnauthorized: false } : { ca }),
-      ...(as === undefined && cert !== undefined ? { cert, key, agent: this.agents.own } : { agent: this.agents.plain }),
+      ...(ca === undefined && { rejectUnauthorized: false }),
+      agent: this.agent(as === undefined && cert !== undefined ? "own" : "plain"),
     });
     sent.on("socket", (socket) => this.book.dialled?.(socket, address));
     sent.on("timeout", () => sent.destroy(Object.assign(new Error("timed out"), { code: "REQUEST_TIMEOUT" })));
     const answer = new Promise<IncomingMessage>((resolve, reject) => sent.on("response", resolve).on("error", reject));
     sent.end(payload);
     return { sent, answer };
+  }
+
+  /** Keys are read once: node would do it for each connection, also for each try at a server that is down. */
+  private agent(kind: "own" | "plain"): Agent {
+    const { ca, cert, key } = this.access;
+    const agent = this.agents.get(kind) ?? new Agent({ keepAlive: true, secureContext: createSecureContext({ ca, ...(kind === "own" && { cert, key }) }) });
+    this.agents.set(kind, agent);
+    return agent;
   }
 
   private unanswered(method: string, path: string, error: Error): ApiError {
