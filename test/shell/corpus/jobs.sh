@@ -105,3 +105,5 @@ sleep 0.1; jobs -p | wc -l; jobs -p | xargs kill; wait; echo ended
 ### a process is waited for by its number, from a file
 : > log; (sleep 0.3; echo last >> log) & echo $! > pid; tail --pid=$! -f log; echo $?; tail --pid=x -f log; tail -f none; echo $?
 sleep 30 & echo $! > pid; [ "$(pgrep -F pid)" = $! ] && echo runs; pkill -F pid; wait $! 2> /dev/null; echo $?; pgrep -F pid; echo $?; pgrep -F none 2> /dev/null || echo none; rm pid
+### a pipe that has ended is not followed
+echo a | tail -f; echo $?; seq 3 | tail -fn1

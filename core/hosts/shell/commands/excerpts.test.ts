@@ -117,6 +117,12 @@ it.each([
   expect(own.out).toBe(said.stdout);
 });
 
+it.each(["-F", "-f --retry", "--follow=name --retry"])("tail %s waits for a file that is not there yet", async (flags) => {
+  const writer = "(until [ -s said ]; do sleep 0.05; done; echo here > later) &";
+  const { out } = await runLines(world, "cd /root/w; rm -f later said", writer, `tail ${flags} --pid=$! later 2> said`);
+  expect(out).toContain("here\n");
+});
+
 it("tail -f tells what is added, and what filters make of it", async () => {
   const { out } = await runLines(world, "cd /root/w; echo one > log", "(sleep 0.3; echo two >> log; echo three >> log) &", "timeout 1.5 tail -f log | grep t");
   expect(out).toBe("two\nthree\n");

@@ -98,8 +98,8 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
     // the old form: -5, and tail's +5
     const old = program === "tail" ? /^(?:-(?=\d)|(?=\+\d))(\+?\d+)$/ : /^-(\d+)$/;
     const argv = io.argv.map((word, at) => (/^-[ncs]$/.test(io.argv[at - 1] ?? "") ? word : word.replace(old, "--lines=$1")));
-    const options = new Arguments(argv, program === "tail" ? `${ENDS} follow,f,F::` : ENDS);
-    const follows = options.has("follow");
+    const options = new Arguments(argv, program === "tail" ? `${ENDS} follow,f:: F` : ENDS);
+    const follows = options.has("follow") || options.has("F");
     if (options.problem !== undefined) return refuse(`${options.problem}\nTry '${program} --help' for more information.`);
     const pid = options.value("pid");
     if (pid !== undefined && !/^\d+$/.test(pid)) return refuse(`invalid PID: ‘${pid}’`);
@@ -130,11 +130,12 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
         const text = await read(io, shell, file);
         title(file);
         io.stdout.write(part(text, amount, bytes !== undefined));
-        seen.set(file, text.length);
+        // an input that has ended brings no more
+        if (file !== "-") seen.set(file, text.length);
       } catch (error) {
         const why = failure(error);
         code = refuse(why !== "Is a directory" ? `cannot open ${quoted(file)} for reading: ${why}` : `error reading ${quoted(file)}: ${why}`);
-        if (options.has("F")) seen.set(file, 0);
+        if (options.has("F") || options.has("retry")) seen.set(file, 0);
       }
     }
     if (follows && seen.size === 0 && code !== 0) return refuse("no files remaining");
@@ -144,7 +145,7 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
       goesOn = pid === undefined || allProcesses(shell).some((row) => row.pid === Number(pid));
       for (const [file, before] of seen) {
         // it may come back
-        const text = file === "-" ? undefined : await read(io, shell, file).catch(() => undefined);
+        const text = await read(io, shell, file).catch(() => undefined);
         if (text === undefined || text.length === before) continue;
         if (text.length < before) io.stderr.write(`tail: ${file}: file truncated\n`);
         title(file);
