@@ -12,7 +12,7 @@ npmRebuild: false
 # The app looks for no updates.
 publish: null
 afterPack: tools/installers/commands.mjs
-# Everything of node_modules is bundled into dist; the optional runtimes of just-bash (Python, QuickJS, SQLite) are never used.
+# Everything of node_modules is bundled into dist.
 files:
   - dist/electron/main.mjs
   - dist/electron/preload.cjs

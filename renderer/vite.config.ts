@@ -9,6 +9,8 @@ export default defineConfig({
   root: here,
   base: "./",
   plugins: [svelte({ configFile: false, compilerOptions: { runes: true } })],
+  // none is used: it is not looked for
+  css: { postcss: {} },
   build: {
     outDir: fileURLToPath(new URL("../dist/window", import.meta.url)),
     emptyOutDir: true,

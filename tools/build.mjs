@@ -1,15 +1,16 @@
 /**
  * `npm run build`: makes dist/bin/{etcd,etcdctl,etcdutl,quorum-lab}, dist/window and dist/electron, and what the npm package has beside them.
  * `--if-stale`: only when a source changed since the last build. `--only bin,window,electron`: parts of it. `--without-caches`: programs that
- * start a little later, built in a second.
+ * start a little later, built in a second. `--without-maps`: stacks name no source, as in the npm package.
  * The programs are launchers in dist/bin with a script each in dist/lib, and need nothing but `node`; through a symlink node
  * finds the real file, so they run from anywhere.
  */
 import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { bundleScript, common } from "./bundle.mjs";
+import { bundleScripts, common } from "./bundle.mjs";
 import { writeCatalogues } from "./catalogues.mjs";
 import { makeCaches } from "./code-cache.mjs";
 import { dist, isFresh, noteBuilt, project } from "./freshness.mjs";
@@ -17,7 +18,8 @@ import { launcherText } from "./launcher.mjs";
 import { writeLicences } from "./licences.mjs";
 import { API, writeNpmPackage } from "./npm-package.mjs";
 
-const OPTIONAL = ["node-liblzma", "@mongodb-js/zstd", "bufferutil", "utf-8-validate"];
+/** `ws` does without them. */
+const OPTIONAL = ["bufferutil", "utf-8-validate"];
 
 /** Modules that a start does not need: node's own take milliseconds each, however small their use. */
 const RARE = [
@@ -38,17 +40,17 @@ const RARE = [
 /** What most commands of the tools never use: TLS, HTTP, digests, names. */
 const TOOL_RARE = ["node:crypto", "node:fs/promises", "node:http", "node:os", "node:tls"];
 /** just-bash is kept apart: half the lab's code, needed when a terminal is opened. */
-const SHELL_LANGUAGE = "just-bash";
+const SHELL_LIBRARY = "just-bash";
 /** No scripts of a launcher: node starts each from its file. */
 const THREADS = ["core/etcd/server/password-thread.mjs", "core/programs/jq/jq-thread.mjs"];
 const JQ = "jq.wasm";
 
 const PROGRAMS = {
   etcd: { ownAuthorities: true },
-  etcdctl: { rare: TOOL_RARE, signals: true, ownAuthorities: true },
-  etcdutl: { rare: TOOL_RARE, signals: true },
+  etcdctl: { tool: true, signals: true, ownAuthorities: true },
+  etcdutl: { tool: true, signals: true },
   "kube-apiserver": {},
-  "quorum-lab": { parts: [SHELL_LANGUAGE] },
+  "quorum-lab": { parts: [SHELL_LIBRARY] },
 };
 
 /** @returns the files that are in it */
@@ -62,38 +64,34 @@ async function buildThread(source) {
 async function buildPrograms() {
   for (const folder of ["bin", "lib"]) mkdirSync(join(dist, folder), { recursive: true });
   writeFileSync(join(dist, "package.json"), `${JSON.stringify({ type: "commonjs" })}\n`);
-  const shellLanguage = { stdin: { contents: `export * from "${SHELL_LANGUAGE}";`, resolveDir: project, sourcefile: "shell-language.js" } };
-  const scripts = [
-    ...Object.entries(PROGRAMS).map(([name, { parts = [], rare = [] }]) => [
-      name,
-      { entryPoints: [join(project, `core/programs/${name}/main.ts`)] },
-      { external: [...OPTIONAL, ...parts], rare: [...RARE, ...rare, ...parts] },
-    ]),
-    [API, { entryPoints: [join(project, "core/api/index.ts")] }, { external: [...OPTIONAL, SHELL_LANGUAGE], rare: [...RARE, SHELL_LANGUAGE] }],
-    [SHELL_LANGUAGE, shellLanguage, { external: OPTIONAL }],
-  ];
-  const bundled = await Promise.all(
-    scripts.map(async ([name, entry, options]) => {
-      const { text, map, files } = await bundleScript(name, entry, options);
-      const path = join(dist, "lib", `${name}.js`);
-      writeFileSync(`${path}.map`, map);
-      // in one step: a program that starts meanwhile finds the old one or the new one
-      writeFileSync(`${path}.new`, text);
-      renameSync(`${path}.new`, path);
-      return files;
-    }),
-  );
-  const threads = await Promise.all(THREADS.map(buildThread));
+  const maps = !process.argv.includes("--without-maps");
+  const mains = (tools) =>
+    Object.entries(PROGRAMS).flatMap(([name, { tool = false }]) => (tool === tools ? { in: join(project, `core/programs/${name}/main.ts`), out: name } : []));
+  const bundle = (entryPoints, options) => bundleScripts({ entryPoints, outdir: project, absWorkingDir: project }, { external: OPTIONAL, maps, ...options });
+  const [threads, ...bundled] = await Promise.all([
+    Promise.all(THREADS.map(buildThread)),
+    bundle([...mains(false), { in: join(project, "core/api/index.ts"), out: API }], { external: [...OPTIONAL, SHELL_LIBRARY], rare: [...RARE, SHELL_LIBRARY] }),
+    bundle(mains(true), { rare: [...RARE, ...TOOL_RARE] }),
+    bundle([{ in: fileURLToPath(import.meta.resolve(SHELL_LIBRARY)), out: SHELL_LIBRARY }]),
+  ]);
+  const scripts = bundled.flatMap((one) => one.scripts);
+  for (const { name, text, map } of scripts) {
+    const path = join(dist, "lib", `${name}.js`);
+    if (maps) writeFileSync(`${path}.map`, map);
+    // in one step: a program that starts meanwhile finds the old one or the new one
+    writeFileSync(`${path}.new`, text);
+    renameSync(`${path}.new`, path);
+  }
   cpSync(createRequire(import.meta.url).resolve(`jq-wasm/${JQ}`), join(dist, "lib", JQ));
-  writeLicences("programs", [...bundled, ...threads].flat());
+  writeLicences("programs", [...bundled.map(({ files }) => files), ...threads].flat());
   // what earlier builds left, other names and caches of other scripts, would stay
-  const names = new Set([JQ, ...THREADS.map((path) => basename(path)), ...scripts.flatMap(([name]) => [`${name}.js`, `${name}.js.map`])]);
+  const names = new Set([JQ, ...THREADS.map((path) => basename(path)), ...scripts.flatMap(({ name }) => [`${name}.js`, ...(maps ? [`${name}.js.map`] : [])])]);
   for (const name of readdirSync(join(dist, "lib"))) if (!names.has(name)) rmSync(join(dist, "lib", name), { recursive: true });
   for (const [name, options] of Object.entries(PROGRAMS)) {
     writeFileSync(join(dist, "bin", name), launcherText(name, options));
     chmodSync(join(dist, "bin", name), 0o755);
   }
-  writeNpmPackage([SHELL_LANGUAGE]);
+  writeNpmPackage([SHELL_LIBRARY]);
   rmSync(join(dist, "drills"), { recursive: true, force: true });
   if (existsSync(join(project, "resources/drills")))
     cpSync(join(project, "resources/drills"), join(dist, "drills"), { recursive: true, filter: (path) => !path.endsWith("README.md") });

@@ -1,26 +1,28 @@
 /** How code for node is bundled. */
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { build } from "esbuild";
 import { manifest, project } from "./freshness.mjs";
 import { lazyModules } from "./lazy-modules.mjs";
 
-export const common = { bundle: true, platform: "node", target: "node20", minifySyntax: true, legalComments: "none", logLevel: "warning" };
+/** What `overrides` keeps from being installed. Those commands of just-bash that would use it are on no host. */
+const alias = Object.fromEntries(Object.keys(manifest.overrides["just-bash"]).map((name) => [name, join(project, "tools/nothing.cjs")]));
+
+export const common = { alias, bundle: true, platform: "node", target: "node20", minifySyntax: true, legalComments: "none", logLevel: "warning" };
 
 /**
- * A program, or a part of one, as a script whose value is the function that node's own loader would make of the module: what
- * tools/launcher.mjs starts.
+ * Programs, or parts of one, each as a script whose value is the function that node's own loader would make of the module: what
+ * tools/launcher.mjs starts. Sources that several have in common are read once.
  * - `import()` becomes a require, because in a script that came from a code cache V8 knows nobody to ask for a module.
  * - All is ASCII, so that a script is read without being decoded and takes one byte a letter in memory.
- * @param {string} name of the script, without .js
- * @param {import("esbuild").BuildOptions} entry
- * @param {{ external?: readonly string[], rare?: readonly string[] }} options `rare`: modules to load when they are first used
- * @returns {Promise<{ text: string, map: string, files: string[] }>} with a map by which core/ground/platform/node/source-stack.ts finds places of the source,
- *   and the files that are in it
+ * @param {import("esbuild").BuildOptions} entries with `outfile` or `outdir` in the project's folder, from which sources are named
+ * @param {{ external?: readonly string[], rare?: readonly string[], maps?: boolean }} options `rare`: modules to load when they are first used
+ * @returns {Promise<{ scripts: { name: string, text: string, map?: string }[], files: string[] }>} with maps by which
+ *   core/ground/platform/node/source-stack.ts finds places of the source, and the files that are in the scripts
  */
-export async function bundleScript(name, entry, { external = [], rare = [] } = {}) {
+export async function bundleScripts(entries, { external = [], rare = [], maps = true } = {}) {
   const { outputFiles, metafile } = await build({
     ...common,
-    ...entry,
+    ...entries,
     format: "cjs",
     minifyWhitespace: true,
     // what is written in escapes below moves the rest of its line only
@@ -28,24 +30,35 @@ export async function bundleScript(name, entry, { external = [], rare = [] } = {
     supported: { "dynamic-import": false },
     write: false,
     metafile: true,
-    // sources are named from the project on
-    outfile: join(project, `${name}.js`),
-    sourcemap: "external",
+    sourcemap: maps && "external",
     sourcesContent: false,
     external: [...external],
     plugins: [lazyModules(rare)],
     define: { "import.meta.url": "__scriptUrl", QUORUM_LAB_VERSION: JSON.stringify(manifest.version) },
   });
-  const { text } = outputFiles.find(({ path }) => path.endsWith(".js"));
-  const map = JSON.parse(outputFiles.find(({ path }) => path.endsWith(".map")).text);
+  const scripts = outputFiles
+    .filter(({ path }) => path.endsWith(".js"))
+    .map(({ path, text }) => ({
+      name: basename(path, ".js"),
+      text: asFunction(text),
+      map: maps ? oneLineLower(outputFiles.find((file) => file.path === `${path}.map`).text) : undefined,
+    }));
+  return { scripts, files: Object.keys(metafile.inputs) };
+}
+
+/** One script. @param {string} name without .js @param {import("esbuild").BuildOptions} entry */
+export const bundleScript = async (name, entry, options) => (await bundleScripts({ ...entry, outfile: join(project, `${name}.js`) }, options)).scripts[0];
+
+function asFunction(text) {
   const url = text.includes("__scriptUrl") ? 'const __scriptUrl=require("node:url").pathToFileURL(__filename).href;' : "";
-  return {
-    // esbuild writes strings in ASCII; what is left stands in regular expressions, which take the same escapes
-    text: `(function(exports,require,module,__filename,__dirname){${url}\n${text}\n})`.replace(
-      /[^\x00-\x7f]/g,
-      (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
-    ),
-    map: JSON.stringify({ ...map, mappings: `;${map.mappings}` }),
-    files: Object.keys(metafile.inputs),
-  };
+  // esbuild writes strings in ASCII; what is left stands in regular expressions, which take the same escapes
+  return `(function(exports,require,module,__filename,__dirname){${url}\n${text}\n})`.replace(
+    /[^\x00-\x7f]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}
+
+function oneLineLower(text) {
+  const map = JSON.parse(text);
+  return JSON.stringify({ ...map, mappings: `;${map.mappings}` });
 }

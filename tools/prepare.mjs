@@ -1,6 +1,6 @@
 /**
  * npm's `prepare`. For `npm pack` and an install from git it builds what the package holds. For a working copy's own `npm ci` it builds nothing, and
- * installs what only tests and installers need: npm fetches all of the project's own list before it builds from git, and this is two thirds of all.
+ * installs what only tests and installers need: npm fetches all of the project's own list before it builds from git, and this is five sixths of all.
  */
 import { execFile, execFileSync } from "node:child_process";
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from "node:fs";
@@ -40,5 +40,5 @@ if (setsUpWorkingCopy) await Promise.all(APART.map((folder) => promisify(execFil
 else if (!isFresh()) {
   if (isGlobal && project.includes("git-clone")) unlinkClone();
   if (!existsSync(join(project, "node_modules/esbuild"))) node(...cleanInstall(project));
-  node("tools/build.mjs", "--only", "bin,window", "--without-caches");
+  node("tools/build.mjs", "--only", "bin,window", "--without-caches", "--without-maps");
 }

@@ -1,7 +1,7 @@
 /**
  * `npm test`: every check of the project; `npm run test:NAME` runs one part, `npm test -- FILE` a file or folder, and
- * `npm test -- --changed` what uncommitted changes touch. A skipped test is told by name. The last line is always
- * `N passed, N failed, N skipped`.
+ * `npm test -- --changed` what uncommitted changes touch; other options are vitest's too, as `-u` or `-t=NAME`.
+ * A skipped test is told by name. The last line is always `N passed, N failed, N skipped`.
  *
  * A whole run has two lanes side by side, each of which takes the next part when it has done one: parts that wait for processes
  * leave time to those that compute. Each part's output is printed when it ends.
@@ -94,7 +94,7 @@ async function runFiles(name, paths, extra, beside) {
   if (!beside) console.log(`\n# ${name}`);
   const { code, output } = await run(
     process.execPath,
-    [bin("vitest"), "run", ...paths, "--reporter=default", "--reporter=json", `--outputFile.json=${report}`, ...extra],
+    [bin("vitest"), "run", "--config", "test/vitest.config.ts", ...paths, "--reporter=default", "--reporter=json", `--outputFile.json=${report}`, ...extra],
     {
       quiet: beside,
     },
@@ -217,28 +217,23 @@ async function runParts(names, beside) {
   }
 }
 
-const CHANGED = "--changed";
 const words = process.argv.slice(2);
 const wanted = words.filter((word) => word in parts);
-const files = words.filter((word) => !(word in parts));
+const options = words.filter((word) => word.startsWith("-"));
+const files = words.filter((word) => !(word in parts) && !options.includes(word));
 for (const file of files) {
-  if (file !== CHANGED && !existsSync(join(project, file))) {
+  if (!existsSync(join(project, file))) {
     console.error(`no such file or part: ${file}; parts are ${Object.keys(parts).join(", ")}`);
     process.exit(2);
   }
 }
 const seconds = stopwatch();
 mkdirSync(cache, { recursive: true });
-if (files.length > 0) await build();
+const chosen = files.length > 0 || options.length > 0;
+if (chosen) await build();
 if (words.length > 0) {
   await runParts(wanted, false);
-  if (files.length > 0)
-    await vitest(
-      "files",
-      files.filter((file) => file !== CHANGED),
-      files.includes(CHANGED) ? [CHANGED] : [],
-      false,
-    );
+  if (chosen) await vitest("files", files, options, false);
 } else {
   // a build writes them anew: what is committed is looked at before
   await check(...staticChecks.shift());

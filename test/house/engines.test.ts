@@ -28,5 +28,5 @@ it("only known packages ask for a later Node than the project does", () => {
 });
 
 it.each(FETCH_ELECTRON)("%s, with which `npm start` fetches Electron, loads on this Node", (name) => {
-  expect(execFileSync(process.execPath, ["-p", `Object.keys(require("${name}")).length > 0`], { encoding: "utf8" })).toContain("true");
+  expect(execFileSync(process.execPath, ["-p", `Object.keys(require("${name}")).length > 0`], { cwd: "tools/installers", encoding: "utf8" })).toContain("true");
 });

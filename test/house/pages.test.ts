@@ -1,4 +1,4 @@
-/** What pages say of programs is made from the programs: `npx vitest run test/house/pages.test.ts -u` writes it anew. */
+/** What pages say of programs is made from the programs: `npm test -- test/house/pages.test.ts -u` writes it anew. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -2,7 +2,7 @@
  * Kubernetes' own controller manager and scheduler at work on our API server, in place of the lab's small ones: what they watch, list
  * and write is all there.
  *
- *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npx vitest run test/kube/kubernetes-controllers.test.ts
+ *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/kubernetes-controllers.test.ts
  */
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

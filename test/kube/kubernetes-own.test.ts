@@ -2,7 +2,7 @@
  * Kubernetes' own kube-apiserver on a lab's members, in place of ours: it works there, and what either of them stored the other
  * reads as it was meant, field by field.
  *
- *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npx vitest run test/kube/kubernetes-own.test.ts
+ *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/kubernetes-own.test.ts
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -2,7 +2,7 @@
  * The same requests to Kubernetes' own kube-apiserver and to ours, each with a store of its own that went the same way: every status,
  * warning and field of the answers is to be the same.
  *
- *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npx vitest run test/kube/same-answers.test.ts
+ *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/same-answers.test.ts
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

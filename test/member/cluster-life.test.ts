@@ -1,6 +1,6 @@
 /**
  * What happens to a cluster over the years, in short: limits, quotas, damage, compaction, files that pile up, members that come and go.
- * The same tests hold for real etcd 3.7: `LIFE_OF=real PEER_ETCD=/path/to/etcd npx vitest run test/member/cluster-life.test.ts`.
+ * The same tests hold for real etcd 3.7: `LIFE_OF=real PEER_ETCD=/path/to/etcd npm test -- test/member/cluster-life.test.ts`.
  * Clusters of several tests run side by side, as most of the time is spent waiting.
  */
 import { readdir } from "node:fs/promises";

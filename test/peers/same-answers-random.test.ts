@@ -43,7 +43,7 @@ describeWithEach("random requests have the same answers as of etcd", ["installed
       const { keep, difference } =
         DIFF_KEEP === undefined && DIFF_ALL === undefined ? await shrink(plan, found, SHRINKING_RUNS_MAX) : { keep: plan.keep ?? [], difference: found };
       expect.fail(
-        `${difference.text}\n\nreplay: REAL_ETCD=${version} DIFF_SEED=${seed} DIFF_KEEP=${keep.join(",")} npx vitest run test/peers/same-answers-random.test.ts`,
+        `${difference.text}\n\nreplay: REAL_ETCD=${version} DIFF_SEED=${seed} DIFF_KEEP=${keep.join(",")} npm test -- test/peers/same-answers-random.test.ts`,
       );
     });
 });

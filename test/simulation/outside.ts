@@ -6,7 +6,8 @@ import { basename, join } from "node:path";
 import type { OutsideBug } from "./bugs/bug.ts";
 import { project, withBug } from "./bundle.ts";
 
-const COPIED = ["core", "renderer", "resources", "test", "tools", "package.json", "tsconfig.json", "vitest.config.ts"];
+const COPIED = ["core", "renderer", "resources", "test", "tools", "package.json", "tsconfig.json"];
+const VITEST = ["test/node_modules/vitest/vitest.mjs", "run", "--config", "test/vitest.config.ts"];
 
 interface Report {
   readonly testResults: readonly { readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[] }[];
@@ -21,7 +22,7 @@ export function testThatFinds(bug: OutsideBug): string | undefined {
     for (const path of new Set(bug.edits.map(({ file }) => join(cwd, file)))) writeFileSync(path, withBug(path, readFileSync(path, "utf8"), bug));
     execFileSync(process.execPath, ["tools/build.mjs", "--only", "bin", "--without-caches"], { cwd });
     const env = { ...process.env, OUR_ETCD: join(cwd, "dist/bin/etcd") };
-    spawnSync(process.execPath, ["node_modules/vitest/vitest.mjs", "run", bug.test, "--bail=1", "--reporter=json", "--outputFile=report.json"], { cwd, env });
+    spawnSync(process.execPath, [...VITEST, bug.test, "--bail=1", "--reporter=json", "--outputFile=report.json"], { cwd, env });
     const { testResults } = JSON.parse(readFileSync(join(cwd, "report.json"), "utf8")) as Report;
     return testResults.flatMap(({ assertionResults }) => assertionResults).find(({ status }) => status === "failed")?.fullName;
   } finally {

@@ -4,6 +4,7 @@
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { build, Platform } from "electron-builder";
@@ -38,6 +39,7 @@ await build({
   config: {
     directories: { output },
     ...(values.fast && { compression: "store" }),
+    electronVersion: createRequire(import.meta.url)("electron/package.json").version,
     ...(runtime && { electronDist: runtime, electronVersion: readFileSync(join(runtime, "version"), "utf8").trim().replace(/^v/, "") }),
   },
 });

@@ -4,9 +4,11 @@
  * left out at zero, proto2 `required` ones always written.
  */
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import protobuf from "protobufjs";
+
+const protobuf = createRequire(new URL("../../test/", import.meta.url))("protobufjs");
 
 const root = fileURLToPath(new URL("../../core/ground/proto/", import.meta.url));
 const schemaFolder = join(root, "schema");

@@ -6,7 +6,7 @@ import { buffer } from "node:stream/consumers";
 import { Bash, type IFileSystem } from "just-bash";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 
-const NAMES = ["html-to-markdown", "rg", "sqlite3", "tree", "xan", "yq"] as const;
+const NAMES = ["html-to-markdown", "rg", "tree", "xan", "yq"] as const;
 
 const LIMITS = {
   maxExecutionTimeMs: 2 ** 31 - 1,

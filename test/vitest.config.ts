@@ -1,3 +1,4 @@
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
@@ -11,7 +12,12 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+const here = (path: string): string => fileURLToPath(new URL(path, import.meta.url));
+
 export default defineConfig({
+  root: here(".."),
+  // tests that lie beside the code take these from this folder's list, as `paths` in tsconfig.json says too
+  resolve: { alias: Object.fromEntries(["fast-check", "protobufjs"].map((name) => [name, here(`node_modules/${name}`)])) },
   test: {
     include: ["core/**/*.test.ts", "electron/**/*.test.ts", "test/**/*.test.ts"],
     pool: "forks",

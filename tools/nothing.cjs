@@ -1,0 +1,2 @@
+/** Stands in a bundle for a package that is not installed: see tools/bundle.mjs. */
+module.exports = {};
