@@ -26,11 +26,13 @@ export interface ProgramIo {
   readonly umask?: number;
   /** Aborted on Ctrl-C or SIGTERM, with reason "SIGINT" or "SIGTERM". */
   readonly signal: AbortSignal;
-  /** Ctrl-Z and SIGSTOP, for a program that does more than read and write. Absent where the system itself stops the process. */
+  /** Signals, for a program that does more than read and write. Absent where the system itself stops and ends the process. */
   readonly job?: {
     onStop(listener: (stopped: boolean) => void): () => void;
     /** undefined while it runs */
     continued(): Promise<void> | undefined;
+    /** For long work: others get their turn. Rejects where a signal has come, and what the program complains of from then on is not shown. */
+    heed(): Promise<void>;
   };
   /** Says that signals may end the program on the spot, as they end any that does not catch them. Absent where there is no process of its own. */
   leaveSignals?(): void;

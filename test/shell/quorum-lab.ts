@@ -15,8 +15,8 @@ export interface Finished {
   readonly err: string;
 }
 
-export function start(args: readonly string[]) {
-  const child = spawn(process.execPath, [join(bin, "quorum-lab"), ...args], { stdio: ["pipe", "pipe", "pipe"] });
+export function start(args: readonly string[], nodeFlags: readonly string[] = []) {
+  const child = spawn(process.execPath, [...nodeFlags, join(bin, "quorum-lab"), ...args], { stdio: ["pipe", "pipe", "pipe"] });
   const text = { out: "", err: "" };
   child.stdout.on("data", (data: Buffer) => (text.out += data.toString()));
   child.stderr.on("data", (data: Buffer) => (text.err += data.toString()));

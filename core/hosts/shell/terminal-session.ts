@@ -1,4 +1,6 @@
 /** A shell at a terminal: what a user types goes in by `write`, what the terminal shows comes out by `onOutput`. */
+import { StringDecoder } from "node:string_decoder";
+import { TerminalPace } from "./terminal-pace.ts";
 import { Completer } from "./completion.ts";
 import { History } from "./editor/history.ts";
 import { type Key, KeyDecoder } from "./editor/keys.ts";
@@ -33,6 +35,9 @@ export class TerminalSession {
   private readonly keys = new KeyDecoder();
   private readonly input: TypedInput;
   private readonly editor: LineEditor;
+  private readonly pace = new TerminalPace();
+  /** a character may come in two pieces */
+  private readonly decoder = new StringDecoder();
   private readonly session: ShellSession;
   private readonly history: History;
   private running: AbortController | undefined;
@@ -52,6 +57,7 @@ export class TerminalSession {
       input: this.input,
       out: (data) => this.print(data),
       err: (data) => this.print(data),
+      drained: () => this.pace.drained(),
       columns: this.columns,
       lend: (program) => this.lend(program),
     };
@@ -187,8 +193,9 @@ export class TerminalSession {
 
   /** Output of programs: line breaks as a terminal wants them; from a background job it goes above the prompt. */
   private print(data: Buffer | string): void {
-    const text = typeof data === "string" ? data : data.toString("utf8");
+    const text = typeof data === "string" ? data : this.decoder.write(data);
     if (text === "" || this.closed) return;
+    this.pace.took(text);
     const shown = text.replace(/\r?\n/g, "\r\n");
     if (this.running !== undefined) {
       this.raw(shown);

@@ -16,6 +16,8 @@ export interface ShellTerminal {
   lend?<T>(program: (whole: WholeTerminal) => Promise<T>): Promise<T>;
   out(data: Buffer | string): void;
   err(data: Buffer | string): void;
+  /** Until who looks at it has caught up; undefined: at once. */
+  drained?(): Promise<void> | undefined;
 }
 
 /** A terminal of which one program has every cell and every key, as an editor needs it. */

@@ -43,7 +43,7 @@ export class Machine {
     this.outputs = new Outputs(io);
     this.inputs = new Inputs(io, this.patterns, () => this.outputs.flushAll());
     this.main = new MainInput(this.variables, this.inputs);
-    this.pace = new Pace(io.signal);
+    this.pace = new Pace(io);
   }
 
   /** @param fields a value of FS. The last splitter is kept, as nearly all records are cut alike */

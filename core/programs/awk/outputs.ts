@@ -1,10 +1,11 @@
 /** Where `print` goes: the program's own streams, files and commands. */
 import type { ProgramIo } from "../program.ts";
+import { writeWhole } from "../text/write-whole.ts";
 import { bytesOfText } from "./bytes.ts";
 import { Fault, reasonOf } from "./faults.ts";
 import { Pipe } from "./pipe.ts";
 import type { Direction } from "./syntax.ts";
-import { closeSync, openSync, writeSync } from "../../ground/platform/rights/fs.ts";
+import { closeSync, openSync } from "../../ground/platform/rights/fs.ts";
 
 /** So much is kept before it is written. */
 const KEPT = 4096;
@@ -110,7 +111,7 @@ export class Outputs {
       if (name === "") throw Object.assign(new Error("no name"), { code: "ENOENT" });
       const file = openSync(this.io.path(name), direction === ">" ? "w" : "a");
       return new Output(
-        (bytes) => writeWhole(file, bytes, name),
+        (bytes) => writeNamed(file, bytes, name),
         () => (closeSync(file), 0),
       );
     } catch (error) {
@@ -119,9 +120,9 @@ export class Outputs {
   }
 }
 
-function writeWhole(file: number, bytes: Buffer, name: string): void {
+function writeNamed(file: number, bytes: Buffer, name: string): void {
   try {
-    for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at);
+    writeWhole(file, bytes);
   } catch (error) {
     throw new Fault(`write failure on "${name}" (${reasonOf(error)})`, { cause: error });
   }

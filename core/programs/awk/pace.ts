@@ -1,4 +1,5 @@
 /** A long run lets others have their turn, and sees when it is to end. */
+import type { ProgramIo } from "../program.ts";
 import { Interrupted } from "./faults.ts";
 
 /** Longest time in one go. */
@@ -13,7 +14,7 @@ export class Pace {
   private questions = 0;
   private until = performance.now() + TURN_MS;
 
-  constructor(private readonly signal: AbortSignal) {}
+  constructor(private readonly io: Pick<ProgramIo, "signal" | "job">) {}
 
   get isDue(): boolean {
     return (++this.questions % QUESTIONS === 0 && performance.now() > this.until) || this.depth > DEPTH_MAX;
@@ -23,12 +24,14 @@ export class Pace {
     this.depth = 0;
     if (performance.now() > this.until) {
       await new Promise((resolve) => setImmediate(resolve));
+      // whether it is to end is asked below
+      await this.io.job?.heed().catch(() => undefined);
       this.until = performance.now() + TURN_MS;
     } else await Promise.resolve();
     this.check();
   }
 
   check(): void {
-    if (this.signal.aborted) throw new Interrupted();
+    if (this.io.signal.aborted) throw new Interrupted();
   }
 }

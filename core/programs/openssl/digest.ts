@@ -41,12 +41,23 @@ export async function dgst(io: ProgramIo, argv: readonly string[]): Promise<numb
   return code;
 }
 
-export function rand(io: ProgramIo, argv: readonly string[]): Promise<number> {
+/** Whole lines of base64. */
+const RANDOM_BYTES = 48 * 4096;
+
+export async function rand(io: ProgramIo, argv: readonly string[]): Promise<number> {
   const options = readOpenssl("rand", argv, "out", "base64 hex");
   const [count = "0"] = options.words;
   if (!/^\d+$/.test(count)) throw new OpensslError(`rand: Can't parse "${count}" as a number\nrand: Use -help for summary.`);
-  const bytes = randomBytes(Number(count));
-  const text = options.has("hex") ? `${bytes.toString("hex")}\n` : options.has("base64") ? bytes.toString("base64").replace(/.{1,64}/g, "$&\n") : bytes;
-  writeOutput(io, options.value("out"), text);
-  return Promise.resolve(0);
+  const file = options.value("out");
+  const kept: Buffer[] = [];
+  const put = (data: Buffer | string): void => (file === undefined ? io.stdout.write(data) : void kept.push(Buffer.from(data as Buffer)));
+  for (let left = Number(count); left > 0; left -= RANDOM_BYTES) {
+    const bytes = randomBytes(Math.min(left, RANDOM_BYTES));
+    put(options.has("hex") ? bytes.toString("hex") : options.has("base64") ? bytes.toString("base64").replace(/.{1,64}/g, "$&\n") : bytes);
+    await io.stdout.drained?.();
+    await io.job?.heed();
+  }
+  if (options.has("hex")) put("\n");
+  if (file !== undefined) writeOutput(io, file, Buffer.concat(kept));
+  return 0;
 }

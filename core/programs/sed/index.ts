@@ -2,7 +2,7 @@
 import type { Program, ProgramIo } from "../program.ts";
 import { textOf } from "../text/bytes.ts";
 import { fileError } from "../text/file-errors.ts";
-import { isStandardInput, piecesOf } from "../text/input.ts";
+import { isStandardInput, piecesOf, wholeOf } from "../text/input.ts";
 import { SedError } from "./errors.ts";
 import { HELP, VERSION } from "./help.ts";
 import { Input } from "./input.ts";
@@ -12,9 +12,7 @@ import { readScript } from "./script.ts";
 import type { Part } from "./script-text.ts";
 
 async function wholeText(io: ProgramIo, name: string): Promise<string> {
-  const pieces: Buffer[] = [];
-  for await (const piece of piecesOf(io, name)) pieces.push(piece);
-  return textOf(Buffer.concat(pieces));
+  return textOf(await wholeOf(piecesOf(io, name)));
 }
 
 async function readPart(part: ScriptPart, io: ProgramIo): Promise<Part> {

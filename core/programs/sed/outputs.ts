@@ -1,11 +1,12 @@
 /** Where lines go: the standard output, files of `w`, and files that are changed in place. */
+import { writeWhole } from "../text/write-whole.ts";
 import { randomBytes } from "node:crypto";
 import { basename, dirname, join } from "node:path";
 import type { ProgramIo, ProgramOutput } from "../program.ts";
 import { fileError } from "../text/file-errors.ts";
 import { TextOutput } from "../text/output.ts";
 import { SedError } from "./errors.ts";
-import { chmodSync, closeSync, copyFileSync, keepOwner, openSync, renameSync, statSync, writeFileSync, writeSync } from "../../ground/platform/rights/fs.ts";
+import { chmodSync, closeSync, copyFileSync, keepOwner, openSync, renameSync, statSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
 
 /** An output that knows whether its last line still lacks its end. */
 export class LineOutput {
@@ -38,10 +39,7 @@ export class LineOutput {
 function intoFile(path: string, name: string): ProgramOutput & { close(): void } {
   try {
     const file = openSync(path, "w");
-    const write = (data: Buffer | string): void => {
-      const bytes = Buffer.from(data as Buffer);
-      for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at);
-    };
+    const write = (data: Buffer | string): void => writeWhole(file, Buffer.from(data as Buffer));
     return { isTerminal: false, write, close: () => closeSync(file) };
   } catch (error) {
     throw new SedError(`couldn't open file ${name}: ${fileError(error)}`);

@@ -9,6 +9,7 @@ const WORDS: Readonly<Record<string, string>> = {
   ENOSPC: "No space left on device",
   EROFS: "Read-only file system",
   EMFILE: "Too many open files",
+  ENOMEM: "Cannot allocate memory",
   ELOOP: "Too many levels of symbolic links",
   ENAMETOOLONG: "File name too long",
 };

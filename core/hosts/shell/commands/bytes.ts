@@ -1,14 +1,15 @@
 /** dd and truncate: files by their size. */
+import { writeWhole } from "../../../programs/text/write-whole.ts";
+import { isStandardInput, piecesOf } from "../../../programs/text/input.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { endlessDevice } from "./devices.ts";
 import { openMade, writeMade } from "./made.ts";
 import { statOf } from "./own-path.ts";
 import { bytesOf } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
-import { closeSync, existsSync, openSync, readSync, truncateSync, writeSync } from "../../../ground/platform/rights/fs.ts";
+import { closeSync, existsSync, truncateSync } from "../../../ground/platform/rights/fs.ts";
 
 const sizeOf = (text: string): number => bytesOf(text) ?? Number.NaN;
 
@@ -32,65 +33,58 @@ const dd: ShellCommand = async (io) => {
   const truncates = !(given.get("conv") ?? "").includes("notrunc");
   let target: number | undefined;
   let total = 0;
+  let doing = `failed to open '${of}'`;
+  let code = 0;
   try {
     if (of !== undefined && of !== "/dev/null") target = openMade(io, of, (truncates && seek === 0) || !existsSync(io.path(of)) ? "w" : "r+");
-    for await (const part of inputOf(given.get("if"), io, bs, skip * bs, limit)) {
-      if (target !== undefined) writeSync(target, part, 0, part.length, seek * bs + total);
+    doing = `failed to open '${given.get("if")}'`;
+    for await (const part of inputOf(given.get("if") ?? "-", io, skip * bs, limit)) {
+      doing = `error writing '${of}'`;
+      if (target !== undefined) writeWhole(target, part, seek * bs + total);
       else if (of === undefined) io.stdout.write(part);
       total += part.length;
+      await io.stdout.drained?.();
+      // it still tells how far it came
       if (io.signal.aborted) break;
     }
   } catch (error) {
-    const code = (error as NodeJS.ErrnoException).code;
-    if (code === undefined) throw error;
-    io.stderr.write(`dd: failed to open '${given.get("if") ?? of ?? ""}': ${fileError(error)}\n`);
-    return 1;
+    if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+    io.stderr.write(`dd: ${doing}: ${fileError(error)}\n`);
+    if (doing.startsWith("failed")) return 1;
+    code = 1;
   } finally {
     if (target !== undefined) closeSync(target);
   }
   if (given.get("status") !== "none") io.stderr.write(report(total, bs, (Date.now() - started) / 1000 || 0.001));
-  return io.signal.aborted ? 130 : 0;
+  return code;
 };
+
+/** "1.0 MB", "312 MiB" @param whole from this number on without a decimal */
+function inUnits(size: number, base: number, whole = 10): string {
+  const power = Math.max(1, Math.floor(Math.log(size + 0.5) / Math.log(base)));
+  const number = size / base ** power;
+  const unit = base === 1000 ? `${"kMGTP"[power - 1]}B` : `${"KMGTP"[power - 1]}iB`;
+  return `${number.toFixed(number < whole - 0.05 ? 1 : 0)} ${unit}`;
+}
 
 function report(total: number, bs: number, seconds: number): string {
   const records = `${Math.floor(total / bs)}+${total % bs === 0 ? 0 : 1}`;
-  const short = (size: number): string =>
-    size < 1000
-      ? `${size} B`
-      : size < 1e6
-        ? `${(size / 1e3).toPrecision(2)} kB`
-        : size < 1e9
-          ? `${(size / 1e6).toPrecision(2)} MB`
-          : `${(size / 1e9).toPrecision(2)} GB`;
-  return `${records} records in\n${records} records out\n${total} bytes (${short(total)}) copied, ${Number(seconds.toPrecision(6))} s, ${short(Math.round(total / seconds))}/s\n`;
+  const sizes = [...(total < 1000 ? [] : [inUnits(total, 1000)]), ...(total < 1024 ? [] : [inUnits(total, 1024)])];
+  const amount = `${total} byte${total === 1 ? "" : "s"}${sizes.length === 0 ? "" : ` (${sizes.join(", ")})`}`;
+  const speed = total / seconds < 1000 ? `${(total / seconds / 1000).toFixed(1)} kB` : inUnits(total / seconds, 1000, 100);
+  return `${records} records in\n${records} records out\n${amount} copied, ${Number(seconds.toPrecision(6))} s, ${speed}/s\n`;
 }
 
-async function* inputOf(name: string | undefined, io: ProgramIo, bs: number, from: number, limit: number): AsyncGenerator<Buffer> {
-  if (name === undefined) {
-    let at = 0;
-    for await (const part of io.stdin) {
-      const wanted = part.subarray(Math.max(0, from - at), Math.max(0, from + limit - at));
-      at += part.length;
-      if (wanted.length > 0) yield wanted;
-    }
+/** So many bytes from there on. What was read beyond them goes back. */
+async function* inputOf(name: string, io: ProgramIo, from: number, limit: number): AsyncGenerator<Buffer> {
+  let at = isStandardInput(name) ? 0 : from;
+  for await (const part of piecesOf(io, name, at)) {
+    const end = Math.max(0, from + limit - at);
+    yield part.subarray(Math.max(0, from - at), end);
+    at += part.length;
+    if (at < from + limit) continue;
+    if (isStandardInput(name)) io.stdin.unread?.(part.subarray(end));
     return;
-  }
-  const endless = endlessDevice(name);
-  if (endless !== undefined) {
-    for (let left = limit; left > 0 && !io.signal.aborted; left -= bs) yield endless(Math.min(bs, left));
-    return;
-  }
-  const file = openSync(io.path(name), "r");
-  try {
-    for (let at = from; at < from + limit;) {
-      const block = Buffer.alloc(Math.min(bs, from + limit - at));
-      const count = readSync(file, block, 0, block.length, at);
-      if (count === 0) return;
-      at += count;
-      yield block.subarray(0, count);
-    }
-  } finally {
-    closeSync(file);
   }
 }
 

@@ -1,9 +1,10 @@
 /** cat and tee: what they read goes on as it comes. */
-import { closeSync, writeSync } from "node:fs";
+import { writeWhole } from "../../../programs/text/write-whole.ts";
+import { closeSync } from "node:fs";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
 import { openMade } from "./made.ts";
-import { type Tool, tool } from "./tool.ts";
+import { Refusal, type Tool, tool } from "./tool.ts";
 import { named } from "./quoted.ts";
 
 /** A byte that has no picture: ^A, M-C */
@@ -86,7 +87,13 @@ async function tee(call: Tool): Promise<void> {
       try {
         const number = openMade(io, file, call.has("a") ? "a" : "w");
         opened.push(number);
-        outputs.push((data) => void writeSync(number, data));
+        outputs.push((data) => {
+          try {
+            writeWhole(number, data);
+          } catch (error) {
+            throw new Refusal(`${named(file)}: ${fileError(error)}`);
+          }
+        });
       } catch (error) {
         call.fail(`${named(file)}: ${fileError(error)}`);
       }

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { fileInput } from "./file-input.ts";
+import { piecesOf } from "../../../programs/text/input.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 interface Algorithm {
@@ -31,7 +31,7 @@ const ONLY_CHECKING = ["ignore-missing", "status", "warn", "quiet", "strict"] as
 
 async function sumOf(io: ProgramIo, file: string, { hash }: Algorithm): Promise<string> {
   const sum = createHash(hash);
-  for await (const piece of fileInput(io, file)) sum.update(piece);
+  for await (const piece of piecesOf(io, file)) sum.update(piece);
   return sum.digest("hex");
 }
 
@@ -102,7 +102,7 @@ function listed(line: string, { tag, digits }: Algorithm): Listed | undefined {
 /** @returns whether all is well that the list `from` names */
 async function check(program: string, algorithm: Algorithm, from: string, options: Arguments, io: ProgramIo): Promise<boolean> {
   const parts: Buffer[] = [];
-  for await (const piece of fileInput(io, from)) parts.push(piece);
+  for await (const piece of piecesOf(io, from)) parts.push(piece);
   const lines = Buffer.concat(parts)
     .toString("utf8")
     .split("\n")

@@ -1,7 +1,7 @@
 /** cksum and sum: small numbers that tell whether a copy is whole, as old scripts and installers compare them. */
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { fileInput } from "./file-input.ts";
+import { piecesOf } from "../../../programs/text/input.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 /** Takes the bytes as they come, and then says what it made of them. */
@@ -70,7 +70,7 @@ function counting(program: string, table: string, counter: (options: Arguments) 
       try {
         const counts = counter(options);
         let size = 0;
-        for await (const piece of fileInput(io, file)) {
+        for await (const piece of piecesOf(io, file)) {
           counts.take(piece);
           size += piece.length;
         }

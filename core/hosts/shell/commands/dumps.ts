@@ -1,7 +1,9 @@
 /** od and xxd: bytes as numbers and characters. */
+import { closeSync } from "node:fs";
+import { writeWhole } from "../../../programs/text/write-whole.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
-import { writeMade } from "./made.ts";
+import { openMade } from "./made.ts";
 import { bytesOf } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { named } from "./quoted.ts";
@@ -15,18 +17,79 @@ function numberOf(text: string | undefined, otherwise: number): number {
   return value;
 }
 
-export async function dataOf(call: Tool, skip: string | undefined, length: string | undefined): Promise<{ readonly data: Buffer; readonly from: number }> {
-  const from = numberOf(skip, 0);
-  const most = length === undefined ? undefined : from + numberOf(length, 0);
-  const parts: Buffer[] = [];
-  for (const file of call.words.length === 0 ? ["-"] : call.words) {
-    try {
-      parts.push(await call.bytes(file, most));
-    } catch (error) {
-      call.fail(`${named(file)}: ${fileError(error)}`);
+/** As many bytes as are worked through in a moment. */
+const BATCH_BYTES = 8192;
+
+/** The bytes of files, one after the other, in batches of whole rows: a dump of a database begins at once, and ends with who reads it. */
+export class Dump {
+  /** of the batch that has come, in all files together; then of the end */
+  at: number;
+  readonly from: number;
+  private readonly end: number;
+  private before: Buffer | undefined;
+  private starred = false;
+
+  constructor(
+    private readonly call: Tool,
+    skip: string | undefined,
+    length: string | undefined,
+    private readonly files: readonly string[] = call.words.length === 0 ? ["-"] : call.words,
+  ) {
+    this.at = this.from = numberOf(skip, 0);
+    this.end = this.from + numberOf(length, Infinity);
+  }
+
+  /** Only the last one may end within a row. */
+  async *batches(rowBytes: number): AsyncGenerator<Buffer> {
+    const most = Math.ceil(BATCH_BYTES / rowBytes) * rowBytes;
+    let left: Buffer = Buffer.alloc(0);
+    for await (const piece of this.pieces()) {
+      left = Buffer.concat([left, piece]);
+      while (left.length >= rowBytes) {
+        const batch = left.subarray(0, Math.min(most, left.length - (left.length % rowBytes)));
+        yield batch;
+        this.at += batch.length;
+        left = left.subarray(batch.length);
+        await this.call.io.stdout.drained?.();
+      }
+    }
+    if (left.length > 0) yield left;
+    this.at += left.length;
+  }
+
+  /** Writes the rows, and one star for those that are as the one before. */
+  async write(rowBytes: number, shown: (row: Buffer, at: number) => string): Promise<void> {
+    const squeezes = !this.call.has("v");
+    for await (const batch of this.batches(rowBytes)) {
+      let text = "";
+      for (let at = 0; at < batch.length; at += rowBytes) {
+        const row = batch.subarray(at, at + rowBytes);
+        const isSame = squeezes && this.before?.equals(row) === true;
+        text += isSame ? (this.starred ? "" : "*\n") : shown(row, this.at + at);
+        [this.before, this.starred] = [row, isSame];
+      }
+      this.call.write(text);
     }
   }
-  return { data: Buffer.concat(parts).subarray(from, most), from };
+
+  private async *pieces(): AsyncGenerator<Buffer> {
+    const { call, from, end } = this;
+    let at = 0;
+    for (const file of this.files) {
+      try {
+        for await (const piece of call.pieces(file)) {
+          yield piece.subarray(Math.max(0, from - at), end - at);
+          at += piece.length;
+          if (at < end) continue;
+          if (file === "-") call.io.stdin.unread?.(piece.subarray(piece.length - (at - end)));
+          return;
+        }
+      } catch (error) {
+        if (call.io.signal.aborted) throw error;
+        call.fail(`${named(file)}: ${fileError(error)}`);
+      }
+    }
+  }
 }
 
 /** How one kind of number is shown, and how wide. */
@@ -99,32 +162,21 @@ async function od(call: Tool): Promise<void> {
   const radix = call.value("A") ?? "o";
   if (!/^[doxn]$/.test(radix)) throw new Refusal(`invalid output address radix '${radix}'; it must be one character from [doxn]`);
   const address = (at: number): string => (radix === "n" ? "" : at.toString({ d: 10, o: 8, x: 16 }[radix]).padStart(radix === "x" ? 6 : 7, "0"));
-  const { data, from } = await dataOf(call, call.value("j"), call.value("N"));
+  const dump = new Dump(call, call.value("j"), call.value("N"));
   const width = call.last("w", "width");
-  const wide = width === undefined ? 16 : Number(call.value(width) ?? 32);
+  const wide = width === undefined ? 16 : Number(call.value(width) ?? 32) || 16;
   // columns of all kinds stand below each other
   const perByte = Math.max(...kinds.map(({ bytes, width }) => (width + 1) / bytes));
-  const lines: string[] = [];
-  let before: Buffer | undefined;
-  let starred = false;
-  for (let at = 0; at < data.length; at += wide) {
-    const row = data.subarray(at, at + wide);
-    if (!call.has("v") && before?.equals(row) === true && row.length === wide) {
-      if (!starred) lines.push("*\n");
-      starred = true;
-      continue;
-    }
-    [before, starred] = [row, false];
-    for (const [index, { bytes, show, trailing }] of kinds.entries()) {
+  await dump.write(wide, (row, at) => {
+    const lines = kinds.map(({ bytes, show, trailing }, index) => {
       const padded = Buffer.concat([row, Buffer.alloc(bytes)]);
       const cells = Array.from({ length: Math.ceil(row.length / bytes) }, (_, cell) => show(padded, cell * bytes).padStart(Math.round(perByte * bytes)));
-      const line = cells.join("");
       const gap = trailing ? `${" ".repeat(Math.round(perByte * bytes) * (wide / bytes - cells.length))}  >${visible(row)}<` : "";
-      lines.push(`${index === 0 ? address(from + at) : " ".repeat(address(0).length)}${line}${gap}\n`);
-    }
-  }
-  if (radix !== "n" && (data.length > 0 || call.code === 0)) lines.push(`${address(from + data.length)}\n`);
-  call.write(lines.join(""));
+      return `${index === 0 ? address(at) : " ".repeat(address(0).length)}${cells.join("")}${gap}\n`;
+    });
+    return lines.join("");
+  });
+  if (radix !== "n" && (dump.at > dump.from || call.code === 0)) call.write(`${address(dump.at)}\n`);
 }
 
 /** What xxd wrote, as bytes again: the characters behind two blanks are for people. */
@@ -133,34 +185,46 @@ function reverted(text: string, plain: boolean): Buffer {
   return Buffer.from(hex.replace(/[^\da-f]/gi, ""), "hex");
 }
 
+async function* xxdTexts(call: Tool, file: string): AsyncGenerator<string> {
+  const dump = new Dump(call, call.value("s"), call.value("l"), [file]);
+  const [plain, bits, forC] = [call.has("p"), call.has("b"), call.has("i") && !call.has("p")];
+  const given = Number(call.value("c") ?? (plain ? 30 : bits ? 6 : forC ? 12 : 16));
+  // -c 0: all in one line
+  const wide = given || 16;
+  const upper = (text: string): string => (call.has("u") ? text.toUpperCase() : text);
+  const group = Number(call.value("g") ?? (bits ? 1 : 2)) || wide;
+  const cell = bits ? 8 : 2;
+  const cellOf = (byte: number): string => upper(byte.toString(bits ? 2 : 16).padStart(cell, "0"));
+  const name = file.replace(/\W/g, "_");
+  const lineOf = (row: Buffer, at: number): string => {
+    if (plain) return upper(row.toString("hex")) + (given > 0 ? "\n" : "");
+    if (forC) return `${at === dump.from ? "" : ",\n"}  ${[...row].map((byte) => `0x${cellOf(byte)}`).join(", ")}`;
+    const cells = [...row].map((byte, index) => cellOf(byte) + ((index + 1) % group === 0 ? " " : ""));
+    return `${at.toString(16).padStart(8, "0")}: ${cells.join("").padEnd(cell * wide + Math.ceil(wide / group))} ${visible(row)}\n`;
+  };
+  let start = forC && file !== "-" ? `unsigned char ${name}[] = {\n` : "";
+  for await (const batch of dump.batches(wide)) {
+    yield (
+      start +
+      Array.from({ length: Math.ceil(batch.length / wide) }, (_, at) => lineOf(batch.subarray(at * wide, (at + 1) * wide), dump.at + at * wide)).join("")
+    );
+    start = "";
+  }
+  if (call.code !== 0) return;
+  if ((forC || (plain && given === 0)) && dump.at > dump.from) yield "\n";
+  if (forC && file !== "-") yield `${start}};\nunsigned int ${name}_len = ${dump.at - dump.from};\n`;
+}
+
 async function xxd(call: Tool): Promise<void> {
   const [file = "-", output] = call.words;
-  const from = numberOf(call.value("s"), 0);
-  const length = call.value("l");
-  const bytes = await call.bytes(file, length === undefined ? undefined : from + numberOf(length, 0)).catch((error: unknown) => {
-    throw new Refusal(`${named(file)}: ${fileError(error)}`);
-  });
-  const put = (data: Buffer): void => (output === undefined ? call.io.stdout.write(data) : writeMade(call.io, output, data));
-  const plain = call.has("p");
-  if (call.has("r")) return put(reverted(bytes.toString("latin1"), plain));
-  const data = bytes.subarray(from);
-  const wide = Number(call.value("c") ?? (plain ? 30 : call.has("b") ? 6 : call.has("i") ? 12 : 16)) || data.length;
-  const upper = (text: string): string => (call.has("u") ? text.toUpperCase() : text);
-  const rows = Array.from({ length: Math.ceil(data.length / wide) }, (_, at) => data.subarray(at * wide, (at + 1) * wide));
-  if (plain) return put(Buffer.from(rows.map((row) => `${upper(row.toString("hex"))}\n`).join("")));
-  if (call.has("i")) {
-    const name = file.replace(/\W/g, "_");
-    const list = rows.map((row) => `  ${[...row].map((byte) => `0x${upper(byte.toString(16).padStart(2, "0"))}`).join(", ")}`).join(",\n");
-    return put(Buffer.from(file === "-" ? `${list}\n` : `unsigned char ${name}[] = {\n${list}\n};\nunsigned int ${name}_len = ${data.length};\n`));
+  const target = output === undefined ? undefined : openMade(call.io, output, "w");
+  const put = (data: Buffer): void => (target === undefined ? call.io.stdout.write(data) : writeWhole(target, data));
+  try {
+    if (call.has("r")) for await (const text of call.texts([file])) put(reverted(text, call.has("p")));
+    else for await (const text of xxdTexts(call, file)) put(Buffer.from(text));
+  } finally {
+    if (target !== undefined) closeSync(target);
   }
-  const group = Number(call.value("g") ?? (call.has("b") ? 1 : 2)) || wide;
-  const cell = call.has("b") ? 8 : 2;
-  const width = cell * wide + Math.ceil(wide / group);
-  const lines = rows.map((row, at) => {
-    const cells = [...row].map((byte, index) => upper(byte.toString(call.has("b") ? 2 : 16).padStart(cell, "0")) + ((index + 1) % group === 0 ? " " : ""));
-    return `${(from + at * wide).toString(16).padStart(8, "0")}: ${cells.join("").padEnd(width)} ${visible(row)}\n`;
-  });
-  put(Buffer.from(lines.join("")));
 }
 
 const dump = tool("xxd", "b,bits c,cols: g,groupsize: i,include l,len: p,ps,plain,postscript r,revert s,seek: u,upper", xxd, 2);

@@ -1,8 +1,9 @@
 /** head and tail: parts of texts, as GNU's coreutils give them. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { pause } from "../../../ground/platform/pause.ts";
-import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { endlessDevice } from "./devices.ts";
+import type { Commands, ShellCommand } from "./command.ts";
+import { fileError } from "../../../programs/text/file-errors.ts";
+import { statOf } from "./own-path.ts";
 import { piecesOf } from "./pieces.ts";
 import { allProcesses } from "./processes.ts";
 import { quoted } from "./quoted.ts";
@@ -11,15 +12,18 @@ import { Arguments } from "../../../programs/text/getopt.ts";
 const NEWLINE = 0x0a;
 const FOLLOW_MS = 200;
 
-async function read(io: ProgramIo, shell: ShellControl, file: string): Promise<Buffer> {
-  if (file !== "-") return Buffer.from(await shell.fileSystem.readFileBuffer(shell.fileSystem.resolvePath(io.cwd, file)));
-  const parts: Buffer[] = [];
-  for await (const part of io.stdin) parts.push(part);
-  return Buffer.concat(parts);
-}
-
-function failure(error: unknown): string {
-  return String(error).includes("EISDIR") ? "Is a directory" : String(error).includes("EACCES") ? "Permission denied" : "No such file or directory";
+/** What is wrong with a file shows with its first piece: that has been read. */
+async function opened(pieces: AsyncGenerator<Buffer>): Promise<AsyncIterable<Buffer>> {
+  const start = await pieces.next();
+  return (async function* () {
+    try {
+      if (start.done === true) return;
+      yield start.value;
+      yield* pieces;
+    } finally {
+      await pieces.return(undefined);
+    }
+  })();
 }
 
 /** Where line `count` (from 0) begins; the end where there are fewer. */
@@ -32,11 +36,13 @@ function startOfLine(text: Buffer, count: number): number {
   return at;
 }
 
-function lineCount(text: Buffer): number {
+function newlinesIn(text: Buffer): number {
   let count = 0;
-  for (let at = text.indexOf(NEWLINE); at >= 0; at = text.indexOf(NEWLINE, at + 1)) count++;
-  return text.length > 0 && text.at(-1) !== NEWLINE ? count + 1 : count;
+  for (let at = 0; at < text.length; at++) if (text[at] === NEWLINE) count++;
+  return count;
 }
+
+const lineCount = (text: Buffer): number => newlinesIn(text) + (text.length > 0 && text.at(-1) !== NEWLINE ? 1 : 0);
 
 /** "5", "-5" (all but the last), "+5" (from the fifth on), "10K" */
 interface Amount {
@@ -51,24 +57,26 @@ function amountOf(text: string): Amount | undefined {
   return { sign: match[1]!, count: Number(match[2]) * unit };
 }
 
-function headOf(text: Buffer, { sign, count }: Amount, bytes: boolean): Buffer {
-  if (bytes) return text.subarray(0, sign === "-" ? Math.max(0, text.length - count) : count);
-  return text.subarray(0, startOfLine(text, sign === "-" ? Math.max(0, lineCount(text) - count) : count));
+/** What is to be shown of one file. */
+interface Excerpt {
+  readonly io: ProgramIo;
+  readonly file: string;
+  readonly pieces: AsyncIterable<Buffer>;
+  readonly count: number;
+  /** else lines */
+  readonly bytes: boolean;
 }
 
-function tailOf(text: Buffer, { sign, count }: Amount, bytes: boolean): Buffer {
-  if (bytes) return text.subarray(sign === "+" ? Math.max(0, count - 1) : Math.max(0, text.length - count));
-  return text.subarray(startOfLine(text, sign === "+" ? Math.max(0, count - 1) : Math.max(0, lineCount(text) - count)));
-}
+const sizeOf = (text: Buffer, bytes: boolean): number => (bytes ? text.length : newlinesIn(text));
+const placeOf = (text: Buffer, count: number, bytes: boolean): number => (bytes ? Math.min(count, text.length) : startOfLine(text, count));
 
 /** Reads no further than it must: what writes into the pipe ends with it, and what it has read too far goes back. */
-async function first(io: ProgramIo, shell: ShellControl, file: string, count: number, bytes: boolean): Promise<void> {
+async function first({ io, file, pieces, count, bytes }: Excerpt): Promise<void> {
   let left = count;
-  if (left === 0) return;
-  for await (const chunk of piecesOf(file, io, shell)) {
-    const end = bytes ? Math.min(left, chunk.length) : startOfLine(chunk, left);
+  for await (const chunk of pieces) {
+    const end = placeOf(chunk, left, bytes);
     io.stdout.write(chunk.subarray(0, end));
-    left -= bytes ? end : chunk.subarray(0, end).filter((byte) => byte === NEWLINE).length;
+    left -= sizeOf(chunk.subarray(0, end), bytes);
     await io.stdout.drained?.();
     if (left > 0) continue;
     if (file === "-") io.stdin.unread?.(chunk.subarray(end));
@@ -77,15 +85,37 @@ async function first(io: ProgramIo, shell: ShellControl, file: string, count: nu
 }
 
 /** Leaves out the beginning, and gives on what follows as it comes. */
-async function rest(io: ProgramIo, count: number, bytes: boolean): Promise<void> {
+async function rest({ io, pieces, count, bytes }: Excerpt): Promise<void> {
   let left = Math.max(0, count - 1);
-  for await (const chunk of io.stdin) {
-    const start = bytes ? Math.min(left, chunk.length) : startOfLine(chunk, left);
-    left -= bytes ? start : chunk.subarray(0, start).filter((byte) => byte === NEWLINE).length;
+  for await (const chunk of pieces) {
+    const start = placeOf(chunk, left, bytes);
+    left -= sizeOf(chunk.subarray(0, start), bytes);
     io.stdout.write(chunk.subarray(start));
     await io.stdout.drained?.();
   }
 }
+
+/** Holds back no more than the end, and shows either that or what is in front of it. */
+async function parted({ io, pieces, count, bytes }: Excerpt, shown: "front" | "end"): Promise<void> {
+  const held: { readonly chunk: Buffer; readonly size: number }[] = [];
+  let all = 0;
+  for await (const chunk of pieces) {
+    held.push({ chunk, size: sizeOf(chunk, bytes) });
+    all += held.at(-1)!.size;
+    while (held.length > 1 && all - held[0]!.size > count) {
+      const { chunk: front, size } = held.shift()!;
+      all -= size;
+      if (shown === "front") io.stdout.write(front);
+    }
+    await io.stdout.drained?.();
+  }
+  const text = Buffer.concat(held.map(({ chunk }) => chunk));
+  const border = placeOf(text, Math.max(0, (bytes ? text.length : lineCount(text)) - count), bytes);
+  io.stdout.write(shown === "front" ? text.subarray(0, border) : text.subarray(border));
+}
+
+const headOf = (excerpt: Excerpt, sign: string): Promise<void> => (sign === "-" ? parted(excerpt, "front") : first(excerpt));
+const tailOf = (excerpt: Excerpt, sign: string): Promise<void> => (sign === "+" ? rest(excerpt) : parted(excerpt, "end"));
 
 const ENDS = "lines,n: bytes,c: sleep-interval,s: pid: quiet,q,silent verbose,v retry";
 
@@ -115,25 +145,29 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
       if (titled && shown !== file) io.stdout.write(`${shown === "" ? "" : "\n"}==> ${file === "-" ? "standard input" : file} <==\n`);
       shown = file;
     };
+    /** A file from there on, of which `seen` tells how far it was read. */
+    async function* piecesFrom(file: string, from: number): AsyncGenerator<Buffer> {
+      // an input that has ended brings no more
+      if (file === "-") return yield* piecesOf(file, io, shell);
+      let at = from;
+      for await (const piece of piecesOf(file, io, shell, from)) {
+        seen.set(file, (at += piece.length));
+        yield piece;
+      }
+      seen.set(file, at);
+    }
+    const lengthOf = (file: string): number | undefined => (file === "-" ? undefined : statOf(io, file)?.size);
     for (const file of files) {
       try {
-        if (program === "head" && amount.sign === "" && (file === "-" || endlessDevice(file) !== undefined)) {
-          title(file);
-          await first(io, shell, file, amount.count, bytes !== undefined);
-          continue;
-        }
-        if (program === "tail" && file === "-" && amount.sign === "+") {
-          title(file);
-          await rest(io, amount.count, bytes !== undefined);
-          continue;
-        }
-        const text = await read(io, shell, file);
+        const { sign, count } = amount;
+        const from = program === "tail" && bytes !== undefined && sign !== "+" ? Math.max(0, (lengthOf(file) ?? 0) - count) : 0;
+        const pieces = file === "-" ? piecesFrom(file, 0) : await opened(piecesFrom(file, from));
         title(file);
-        io.stdout.write(part(text, amount, bytes !== undefined));
-        // an input that has ended brings no more
-        if (file !== "-") seen.set(file, text.length);
+        // nobody waits for an input of which nothing is wanted
+        if (program === "tail" || sign === "-" || count > 0 || file !== "-") await part({ io, file, pieces, count, bytes: bytes !== undefined }, sign);
       } catch (error) {
-        const why = failure(error);
+        if (io.signal.aborted) return 130;
+        const why = fileError(error);
         code = refuse(why !== "Is a directory" ? `cannot open ${quoted(file)} for reading: ${why}` : `error reading ${quoted(file)}: ${why}`);
         if (options.has("F") || options.has("retry")) seen.set(file, 0);
       }
@@ -145,12 +179,13 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
       goesOn = pid === undefined || allProcesses(shell).some((row) => row.pid === Number(pid));
       for (const [file, before] of seen) {
         // it may come back
-        const text = await read(io, shell, file).catch(() => undefined);
-        if (text === undefined || text.length === before) continue;
-        if (text.length < before) io.stderr.write(`tail: ${file}: file truncated\n`);
+        const length = lengthOf(file);
+        if (length === undefined || length === before) continue;
+        if (length < before) io.stderr.write(`tail: ${file}: file truncated\n`);
+        const pieces = await opened(piecesFrom(file, length < before ? 0 : before)).catch(() => undefined);
+        if (pieces === undefined) continue;
         title(file);
-        io.stdout.write(text.subarray(text.length < before ? 0 : before));
-        seen.set(file, text.length);
+        await rest({ io, file, pieces, count: 0, bytes: true });
       }
     }
     return follows && io.signal.aborted ? 130 : code;

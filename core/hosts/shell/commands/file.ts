@@ -67,6 +67,9 @@ function contentKind(data: Buffer): Kind {
   return data.some((byte) => byte < 7 || (byte > 13 && byte < 27) || byte === 127) ? kind("data", "application/octet-stream") : textKind(data);
 }
 
+/** Of a long file the beginning tells. */
+const LOOKED_AT = 7 * 1024 * 1024;
+
 async function file(call: Tool): Promise<void> {
   const { io, words } = call;
   call.operand(0);
@@ -83,7 +86,7 @@ async function file(call: Tool): Promise<void> {
       say(kind(`${statOf(io, name) === undefined ? "broken " : ""}symbolic link to ${target}`, "inode/symlink"), "binary");
     } else {
       try {
-        const data = await call.bytes(name);
+        const data = await call.bytes(name, LOOKED_AT);
         const one = contentKind(data);
         say(one, /^text|json/.test(one.type) ? (data.some((byte) => byte > 127) ? "utf-8" : "us-ascii") : "binary");
       } catch (error) {

@@ -5,7 +5,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { begun, GzipError, headerOf, isPacked, packed, TRAILER_BYTES, unpacked } from "../gzip-stream.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { fileInput, isInput } from "./file-input.ts";
+import { piecesOf, isStandardInput } from "../../../programs/text/input.ts";
 import { unfollowed } from "./unfollowed.ts";
 import {
   chmodSync,
@@ -92,7 +92,7 @@ class Gzip {
     const { io, options } = this;
     let name = given;
     try {
-      if (isInput(name)) return await this.stream(name, undefined);
+      if (isStandardInput(name)) return await this.stream(name, undefined);
       const follows = options.has("force") || this.streams;
       const look = (): Stats | undefined =>
         follows ? statSync(io.path(name), { throwIfNoEntry: false }) : lstatSync(unfollowed(io, name), { throwIfNoEntry: false });
@@ -109,7 +109,7 @@ class Gzip {
     } catch (error) {
       if (io.signal.aborted) return;
       if (error instanceof GzipError) io.stderr.write("\n");
-      this.fail(`${isInput(name) ? "stdin" : name}: ${error instanceof GzipError ? error.message : fileError(error)}`);
+      this.fail(`${isStandardInput(name) ? "stdin" : name}: ${error instanceof GzipError ? error.message : fileError(error)}`);
     }
   }
 
@@ -124,7 +124,7 @@ class Gzip {
   private worked(name: string, stats: Stats | undefined): { readonly output: AsyncIterable<Buffer>; readonly sizes: Sizes } {
     const { options, unpacks } = this;
     const sizes: Sizes = { packed: 0, plain: 0, frame: TRAILER_BYTES };
-    const source = counted(fileInput(this.io, name), (piece) => {
+    const source = counted(piecesOf(this.io, name), (piece) => {
       if (unpacks && sizes.packed === 0) sizes.frame += headerOf(piece).length;
       sizes[unpacks ? "packed" : "plain"] += piece.length;
     });
@@ -141,7 +141,7 @@ class Gzip {
   /** Packed bytes are nothing to read or to type. */
   private isForTerminal(name: string): boolean {
     const { io, unpacks } = this;
-    const found = !this.options.has("force") && (unpacks ? isInput(name) && io.stdinIsTerminal : io.stdout.isTerminal);
+    const found = !this.options.has("force") && (unpacks ? isStandardInput(name) && io.stdinIsTerminal : io.stdout.isTerminal);
     if (found)
       this.fail(
         `compressed data not ${unpacks ? "read from" : "written to"} a terminal. Use -f to force ${unpacks ? "de" : ""}compression.\nFor help, type: gzip -h`,
@@ -154,20 +154,20 @@ class Gzip {
     const keeps = options.has("test") || options.has("list");
     if (this.isForTerminal(name)) return;
     if (this.unpacks && options.has("force") && !keeps) {
-      const { start, all } = await begun(fileInput(io, name));
+      const { start, all } = await begun(piecesOf(io, name));
       if (!isPacked(start)) return this.write(all);
     }
     const { output, sizes } = this.worked(name, stats);
     if (!keeps) {
-      this.tell(isInput(name) ? "" : `${name}:\t`);
+      this.tell(isStandardInput(name) ? "" : `${name}:\t`);
       await this.write(output);
-      this.tell(isInput(name) ? "" : `${ratio(sizes)} -- replaced with stdout\n`);
+      this.tell(isStandardInput(name) ? "" : `${ratio(sizes)} -- replaced with stdout\n`);
       return;
     }
     for await (const _ of output) if (io.signal.aborted) return;
     if (!options.has("list")) return this.tell(`${name}:\t OK\n`);
     if (this.rows === 0) io.stdout.write("         compressed        uncompressed  ratio uncompressed_name\n");
-    this.row(sizes, isInput(name) ? "stdout" : (this.plainName(name) ?? name));
+    this.row(sizes, isStandardInput(name) ? "stdout" : (this.plainName(name) ?? name));
     this.total.packed += sizes.packed;
     this.total.plain += sizes.plain;
     this.total.frame = sizes.frame;

@@ -1,6 +1,6 @@
 /** hexdump: bytes as numbers and characters, in its own forms or by a format: `hexdump -ve '1/1 "%02x"'`. */
 import type { Commands } from "./command.ts";
-import { dataOf, visible } from "./dumps.ts";
+import { Dump, visible } from "./dumps.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 
 const ROW = 16;
@@ -28,7 +28,7 @@ function unitsOf(text: string): Unit[] {
   });
 }
 
-function shown({ bytes, format }: Unit, data: Buffer, at: number): string {
+function shown({ bytes, format }: Unit, data: Buffer, at: number, from: number): string {
   const value = bytes > 0 ? data.readUIntLE(at, bytes) : 0;
   return format.replace(/\\(.)|%(-?0?\d*)(?:\.\d+)?(_a[dox]|_[cpu]|[a-zA-Z%])/g, (whole, escaped: string | undefined, width: string, letter: string) => {
     if (escaped !== undefined) return ESCAPES[escaped] ?? whole;
@@ -43,9 +43,9 @@ function shown({ bytes, format }: Unit, data: Buffer, at: number): string {
       c: () => String.fromCharCode(value),
       _p: () => visible(data.subarray(at, at + 1)),
       _c: () => visible(data.subarray(at, at + 1)),
-      _ad: () => String(at),
-      _ax: () => at.toString(16),
-      _ao: () => at.toString(8),
+      _ad: () => String(from + at),
+      _ax: () => (from + at).toString(16),
+      _ao: () => (from + at).toString(8),
     };
     const text = texts[letter]?.() ?? whole;
     const places = Math.abs(Number(width));
@@ -53,13 +53,13 @@ function shown({ bytes, format }: Unit, data: Buffer, at: number): string {
   });
 }
 
-function formatted(data: Buffer, units: readonly Unit[]): string {
-  if (units.every(({ bytes }) => bytes === 0)) throw new Refusal("the format takes no bytes");
+/** @param from the place of the data in the file */
+function formatted(data: Buffer, from: number, units: readonly Unit[]): string {
   let text = "";
   for (let at = 0; at < data.length;) {
     for (const unit of units) {
       for (let time = 0; time < unit.times && (unit.bytes === 0 || at + unit.bytes <= data.length); time++) {
-        const one = shown(unit, data, at);
+        const one = shown(unit, data, at, from);
         // blanks between numbers do not stand behind the last one
         text += unit.times > 1 && time === unit.times - 1 ? one.trimEnd() : one;
         at += unit.bytes;
@@ -71,35 +71,25 @@ function formatted(data: Buffer, units: readonly Unit[]): string {
 }
 
 /** With -C, or words of two bytes as without it. */
-function rows(call: Tool, data: Buffer, from: number): string {
+async function rows(call: Tool, dump: Dump): Promise<void> {
   const canonical = call.has("C");
   const address = (at: number): string => at.toString(16).padStart(canonical ? 8 : 7, "0");
-  const lines: string[] = [];
-  let before: Buffer | undefined;
-  let starred = false;
-  for (let at = 0; at < data.length; at += ROW) {
-    const row = data.subarray(at, at + ROW);
-    if (!call.has("v") && before?.equals(row) === true) {
-      if (!starred) lines.push("*\n");
-      starred = true;
-      continue;
-    }
-    [before, starred] = [row, false];
+  await dump.write(ROW, (row, at) => {
     const hex = [...row].map((byte) => byte.toString(16).padStart(2, "0"));
-    if (canonical) lines.push(`${address(from + at)}  ${`${hex.slice(0, 8).join(" ").padEnd(23)}  ${hex.slice(8).join(" ")}`.padEnd(48)}  |${visible(row)}|\n`);
-    else {
-      const words = Array.from({ length: Math.ceil(hex.length / 2) }, (_, word) => (hex[word * 2 + 1] ?? "00") + hex[word * 2]!);
-      lines.push(`${address(from + at)} ${words.join(" ").padEnd(39)}\n`);
-    }
-  }
-  if (data.length > 0) lines.push(`${address(from + data.length)}\n`);
-  return lines.join("");
+    if (canonical) return `${address(at)}  ${`${hex.slice(0, 8).join(" ").padEnd(23)}  ${hex.slice(8).join(" ")}`.padEnd(48)}  |${visible(row)}|\n`;
+    const words = Array.from({ length: Math.ceil(hex.length / 2) }, (_, word) => (hex[word * 2 + 1] ?? "00") + hex[word * 2]!);
+    return `${address(at)} ${words.join(" ").padEnd(39)}\n`;
+  });
+  if (dump.at > dump.from) call.write(`${address(dump.at)}\n`);
 }
 
 async function hexdump(call: Tool): Promise<void> {
-  const { data, from } = await dataOf(call, call.value("s"), call.value("n"));
-  const formats = call.values("e");
-  call.write(formats.length > 0 ? formatted(data, formats.flatMap(unitsOf)) : rows(call, data, from));
+  const dump = new Dump(call, call.value("s"), call.value("n"));
+  const units = call.values("e").flatMap(unitsOf);
+  if (units.length === 0) return rows(call, dump);
+  const round = units.reduce((sum, { times, bytes }) => sum + times * bytes, 0);
+  if (round === 0) throw new Refusal("the format takes no bytes");
+  for await (const batch of dump.batches(round)) call.write(formatted(batch, dump.at, units));
 }
 
 const command = tool("hexdump", "C,canonical e,format: n,length: s,skip: v,no-squeezing", hexdump);

@@ -109,6 +109,9 @@ async function paste(call: Tool): Promise<void> {
   call.write(rows.map(joined).join(""));
 }
 
+/** So many lines are drawn before one waits for who reads. */
+const BATCH = 1024;
+
 async function shuf(call: Tool): Promise<void> {
   const end = call.has("z") ? "\0" : "\n";
   const range = call.value("i");
@@ -117,30 +120,23 @@ async function shuf(call: Tool): Promise<void> {
   const count = call.value("n");
   if (count !== undefined && !/^\d+$/.test(count)) throw new Refusal(`invalid line count: ‘${count}’`);
   if (!call.has("e")) call.noMoreThan(range === undefined ? 1 : 0);
-  const lines =
-    low !== undefined
-      ? Array.from({ length: Number(high) - Number(low) + 1 }, (_, at) => String(Number(low) + at))
-      : call.has("e")
-        ? call.words.map(latin1)
-        : linesOf(await call.allText(), end);
+  const lines = low !== undefined ? [] : call.has("e") ? call.words.map(latin1) : linesOf(await call.allText(), end);
+  // the numbers of a range are not made before they are drawn
+  const lineAt = (at: number): string => (low === undefined ? lines[at]! : String(Number(low) + at));
+  let left = low === undefined ? lines.length : Number(high) - Number(low) + 1;
   const most = count === undefined ? Infinity : Number(count);
+  if (call.has("r") && left === 0 && most > 0) throw new Refusal("no lines to repeat");
   const drawn: string[] = [];
-  if (call.has("r")) {
-    if (lines.length === 0 && most > 0) throw new Refusal("no lines to repeat");
-    while (drawn.length < most && !call.io.signal.aborted) {
-      drawn.push(lines[randomInt(lines.length)]!);
-      if (most !== Infinity) continue;
-      call.write(drawn.pop()! + end);
-      await call.io.stdout.drained?.();
-    }
-  } else {
-    while (lines.length > 0 && drawn.length < most) {
-      // the last one takes the place of the one that is drawn
-      const at = randomInt(lines.length);
-      drawn.push(lines[at]!);
-      lines[at] = lines.at(-1)!;
-      lines.pop();
-    }
+  const moved = new Map<number, number>();
+  for (let done = 0; left > 0 && done < most; done++) {
+    const at = randomInt(left);
+    drawn.push(lineAt(moved.get(at) ?? at));
+    // the last one takes the place of the one that is drawn
+    if (!call.has("r")) moved.set(at, moved.get(--left) ?? left);
+    if (done % BATCH !== 0) continue;
+    if (!call.has("o")) call.write(drawn.splice(0).join(end) + end);
+    await call.io.stdout.drained?.();
+    await call.io.job?.heed();
   }
   const text = drawn.map((line) => line + end).join("");
   const output = call.value("o");

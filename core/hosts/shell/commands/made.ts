@@ -1,6 +1,7 @@
 /** New files and folders get what the umask leaves of their modes. */
+import { writeWhole } from "../../../programs/text/write-whole.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { chmodSync, closeSync, existsSync, mkdirSync, openSync, writeSync } from "../../../ground/platform/rights/fs.ts";
+import { chmodSync, closeSync, existsSync, mkdirSync, openSync } from "../../../ground/platform/rights/fs.ts";
 
 /** What programs make, where a shell says nothing else. */
 const USUAL_MASK = 0o022;
@@ -22,7 +23,7 @@ export function openMade(io: ProgramIo, name: string, flags: string, mode = 0o66
 export function writeMade(io: ProgramIo, name: string, data: Buffer): void {
   const file = openMade(io, name, "w");
   try {
-    for (let at = 0; at < data.length;) at += writeSync(file, data, at);
+    writeWhole(file, data);
   } finally {
     closeSync(file);
   }

@@ -73,10 +73,11 @@ async function seq(call: Tool): Promise<number> {
   return 0;
 }
 
-function factorsOf(number: bigint): bigint[] {
+async function factorsOf(number: bigint, { io }: Tool): Promise<bigint[]> {
   const factors: bigint[] = [];
   let left = number;
   for (let by = 2n; by * by <= left; by += by === 2n ? 1n : 2n) {
+    if ((by & 0xffffn) === 1n) await io.job?.heed();
     while (left % by === 0n) {
       factors.push(by);
       left /= by;
@@ -88,12 +89,7 @@ function factorsOf(number: bigint): bigint[] {
 async function factor(call: Tool): Promise<void> {
   const numbers = call.words.length > 0 ? call.words : (await call.text("-")).split(/\s+/).filter((word) => word !== "");
   for (const word of numbers) {
-    if (/^\+?\d+$/.test(word))
-      call.io.stdout.write(
-        `${BigInt(word)}:${factorsOf(BigInt(word))
-          .map((one) => ` ${one}`)
-          .join("")}\n`,
-      );
+    if (/^\+?\d+$/.test(word)) call.io.stdout.write(`${BigInt(word)}:${(await factorsOf(BigInt(word), call)).map((one) => ` ${one}`).join("")}\n`);
     else call.fail(`‘${word}’ is not a valid positive integer`);
   }
 }

@@ -9,6 +9,7 @@ export function terminalOf(io: ProgramIo): ShellTerminal {
     input: inputOf(io),
     out: (data) => io.stdout.write(data),
     err: (data) => io.stderr.write(data),
+    drained: () => io.stdout.drained?.(),
   };
 }
 

@@ -12,11 +12,21 @@ async function strings(call: Tool): Promise<void> {
   const radix = BASES[call.value("t") ?? ""];
   for (const file of call.words.length === 0 ? ["-"] : call.words) {
     try {
-      const text = await call.text(file);
-      for (const match of text.matchAll(new RegExp(`[\\t\\x20-\\x7e]{${least},}`, "g"))) {
-        const place = radix === undefined ? "" : `${match.index.toString(radix).padStart(7)} `;
-        call.write(`${call.has("f") ? `${file}: ` : ""}${place}${match[0]}\n`);
+      const readable = new RegExp(`[\\t\\x20-\\x7e]{${least},}`, "g");
+      let [from, left] = [0, ""];
+      const show = (text: string): void => {
+        const place = (at: number): string => (radix === undefined ? "" : `${(from + at).toString(radix).padStart(7)} `);
+        call.write([...text.matchAll(readable)].map((match) => `${call.has("f") ? `${file}: ` : ""}${place(match.index)}${match[0]}\n`).join(""));
+        from += text.length;
+      };
+      for await (const piece of call.pieces(file)) {
+        // what is readable at its end may go on in the next one
+        const whole = piece.findLastIndex((byte) => byte !== 9 && (byte < 0x20 || byte > 0x7e)) + 1;
+        if (whole > 0) show(left + piece.toString("latin1", 0, whole));
+        left = (whole > 0 ? "" : left) + piece.toString("latin1", whole);
+        await call.io.stdout.drained?.();
       }
+      show(left);
     } catch (error) {
       const why = fileError(error);
       call.fail(why === "Is a directory" ? `Warning: '${file}' is a directory` : `'${file}': No such file`);

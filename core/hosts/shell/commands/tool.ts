@@ -2,7 +2,8 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { ShellCommand, ShellControl } from "./command.ts";
-import { endlessDevice } from "./devices.ts";
+import { endlessDevice } from "../../../programs/text/devices.ts";
+import { mustFit } from "../../../programs/text/input.ts";
 import { Arguments, Refusal } from "../../../programs/text/getopt.ts";
 import { piecesOf } from "./pieces.ts";
 import { named } from "./quoted.ts";
@@ -12,6 +13,8 @@ export { Refusal } from "../../../programs/text/getopt.ts";
 
 /** What one gets of a file without end who wants all of it. */
 const ENDLESS_BYTES = 1024 * 1024;
+/** More, each a text of its own, would not fit into the lab's memory. */
+const LINES_MAX = 10_000_000;
 
 export class Tool extends Arguments {
   code = 0;
@@ -62,7 +65,7 @@ export class Tool extends Arguments {
     let size = 0;
     for await (const piece of this.pieces(file)) {
       parts.push(piece.subarray(0, most - size));
-      size += piece.length;
+      mustFit((size += piece.length));
       if (size < most) continue;
       if (file === "-") this.io.stdin.unread?.(piece.subarray(piece.length - (size - most)));
       break;
@@ -77,7 +80,10 @@ export class Tool extends Arguments {
   /** The texts of all files that were named, or of the input. @param complaint about one that cannot be read */
   async *texts(files: readonly string[] = this.words, complaint = (file: string, why: string): string => `${named(file)}: ${why}`): AsyncGenerator<string> {
     for (const file of files.length === 0 ? ["-"] : files) {
-      const text = await this.text(file).catch((error: unknown) => this.fail(complaint(file, fileError(error))));
+      const text = await this.text(file).catch((error: unknown) => {
+        if (this.io.signal.aborted) throw error;
+        this.fail(complaint(file, fileError(error)));
+      });
       if (text !== undefined) yield text;
     }
   }
@@ -111,7 +117,8 @@ export class Tool extends Arguments {
 
 /** Without their ends; the last one need not have one. */
 export function linesOf(text: string, end = "\n"): string[] {
-  const lines = text.split(end);
+  const lines = text.split(end, LINES_MAX + 1);
+  if (lines.length > LINES_MAX) throw new Refusal("memory exhausted");
   if (lines.at(-1) === "") lines.pop();
   return lines;
 }

@@ -1,4 +1,5 @@
 /** wc: lines, words, characters and bytes. */
+import { StringDecoder } from "node:string_decoder";
 import { textWidth } from "../editor/width.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
@@ -15,15 +16,34 @@ function lineWidth(line: string): number {
   return line.split("\t").reduce((width, part, at) => (at === 0 ? 0 : width + TAB - (width % TAB)) + textWidth(part), 0);
 }
 
-function counted(bytes: Buffer, isWanted: (column: keyof Counts) => boolean): Counts {
-  const text = isWanted("m") || isWanted("L") ? bytes.toString() : "";
-  return {
-    l: bytes.reduce((count, byte) => count + (byte === 10 ? 1 : 0), 0),
-    w: isWanted("w") ? (bytes.toString("latin1").match(/[^ \t\n\v\f\r]+/g)?.length ?? 0) : 0,
-    m: [...text].length,
-    c: bytes.length,
-    L: text.split(/[\n\r\f]/).reduce((width, line) => Math.max(width, lineWidth(line)), 0),
+const isBlank = (byte: number): boolean => byte === 32 || (byte >= 9 && byte <= 13);
+
+async function counted(pieces: AsyncIterable<Buffer>, isWanted: (column: keyof Counts) => boolean): Promise<Counts> {
+  const counts = { l: 0, w: 0, m: 0, c: 0, L: 0 };
+  const decoder = new StringDecoder();
+  let [inWord, line] = [false, ""];
+  const take = (text: string): void => {
+    counts.m += [...text].length;
+    if (!isWanted("L")) return;
+    const lines = text.split(/[\n\r\f]/);
+    lines[0] = line + lines[0]!;
+    line = lines.pop()!;
+    for (const one of lines) counts.L = Math.max(counts.L, lineWidth(one));
   };
+  for await (const piece of pieces) {
+    counts.c += piece.length;
+    if (isWanted("l") || isWanted("w")) {
+      for (let at = 0; at < piece.length; at++) {
+        const byte = piece[at]!;
+        if (byte === 10) counts.l++;
+        if (!inWord && !isBlank(byte)) counts.w++;
+        inWord = !isBlank(byte);
+      }
+    }
+    if (isWanted("m") || isWanted("L")) take(decoder.write(piece));
+  }
+  take(decoder.end());
+  return { ...counts, L: Math.max(counts.L, lineWidth(line)) };
 }
 
 /** As wide as all sizes together need it; what is no regular file may be long. */
@@ -53,9 +73,10 @@ async function wc(call: Tool): Promise<void> {
       continue;
     }
     try {
-      all.push(counted(await call.bytes(file), isWanted));
+      all.push(await counted(call.pieces(file), isWanted));
       show(all.at(-1)!, files.length === 0 ? "" : file);
     } catch (error) {
+      if (call.io.signal.aborted) return;
       const why = fileError(error);
       call.fail(`${named(file)}: ${why}`);
       if (why === "Is a directory") show({ l: 0, w: 0, m: 0, c: 0, L: 0 }, file);

@@ -1,4 +1,5 @@
 /** xargs: words from the input, as arguments of a command. */
+import { wholeOf } from "../../../programs/text/input.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { piecesOf } from "./pieces.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
@@ -18,7 +19,7 @@ interface Options {
   readonly command: readonly string[];
 }
 
-const SPEC = "+n,max-args: L,max-lines: P,max-procs: I: i:: replace:: d,delimiter: a,arg-file: s: E: 0,null r,no-run-if-empty t,verbose x,exit p";
+const SPEC = "+n,max-args: L,max-lines: P,max-procs: I: i:: replace:: d,delimiter: a,arg-file: l:: s: E: 0,null r,no-run-if-empty t,verbose x,exit p";
 
 /** @returns the complaint, where there is one */
 function read(argv: readonly string[]): Options | string {
@@ -36,7 +37,7 @@ function read(argv: readonly string[]): Options | string {
     end,
     place: place && (options.value(place) ?? "{}"),
     most: Number(options.value("n") ?? Infinity),
-    lines: Number(options.value("L") ?? Infinity),
+    lines: Number(options.value("L") ?? (options.has("l") ? (options.value("l") ?? 1) : Infinity)),
     quiet: options.has("r"),
     shown: options.has("t"),
     side: Number(options.value("P") ?? 1) || 64,
@@ -106,15 +107,15 @@ const xargs: ShellCommand = async (io, shell) => {
     io.stderr.write(options);
     return 1;
   }
-  const parts: Buffer[] = [];
+  let input: Buffer;
   try {
-    for await (const part of piecesOf(options.file ?? "-", io, shell)) parts.push(part);
+    input = await wholeOf(piecesOf(options.file ?? "-", io, shell));
   } catch (error) {
     io.stderr.write(`xargs: Cannot open input file ‘${options.file ?? "-"}’: ${fileError(error)}\n`);
     return 1;
   }
   const { command, place, shown, side } = options;
-  const made = rounds(Buffer.concat(parts).toString("utf8"), options);
+  const made = rounds(input.toString("utf8"), options);
   if (made === undefined) {
     io.stderr.write("xargs: unmatched quote; by default quotes are special to xargs unless you use the -0 option\n");
     return 1;

@@ -8,8 +8,6 @@ const yes: ShellCommand = async (io) => {
   while (!io.signal.aborted) {
     io.stdout.write(lines);
     await io.stdout.drained?.();
-    // others have their turn, and the end of whoever reads is seen
-    await new Promise((resolve) => setImmediate(resolve));
   }
   return 130;
 };

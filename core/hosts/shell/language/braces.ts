@@ -63,7 +63,11 @@ function bracesAt(text: string, start: number): Braces | undefined {
   return undefined;
 }
 
-const SEQUENCE_MAX = 1_000_000;
+const WORDS_MAX = 2_000_000;
+
+function mustBeFew(words: number): void {
+  if (words > WORDS_MAX) throw new RangeError("too many words");
+}
 
 function sequence(text: string): string[] | undefined {
   const [, first, last, by] = /^(-?\d+|[A-Za-z])\.\.(-?\d+|[A-Za-z])(?:\.\.(-?\d+))?$/.exec(text) ?? [];
@@ -71,7 +75,7 @@ function sequence(text: string): string[] | undefined {
   const numbers = /\d/.test(first);
   const [start, end] = numbers ? [Number(first), Number(last)] : [first.charCodeAt(0), last.charCodeAt(0)];
   const step = Math.max(1, Math.abs(Number(by ?? 1)));
-  if (Math.abs(end - start) / step > SEQUENCE_MAX) return undefined;
+  mustBeFew(Math.abs(end - start) / step);
   const width = [first, last].some((one) => /^-?0\d/.test(one)) ? Math.max(first.length, last.length) : 0;
   const padded = (value: number): string => (value < 0 ? `-${String(-value).padStart(width - 1, "0")}` : String(value).padStart(width, "0"));
   const made: string[] = [];
@@ -80,11 +84,13 @@ function sequence(text: string): string[] | undefined {
   return made;
 }
 
-/** @returns at least one text */
+/** @returns at least one text @throws RangeError where they would be millions */
 export function spreadBraces(text: string): string[] {
   const braces = firstBraces(text);
   if (braces === undefined) return [text];
   const rest = spreadBraces(text.slice(braces.end));
   const before = text.slice(0, braces.start);
-  return braces.parts.flatMap((part) => spreadBraces(part).flatMap((inner) => rest.map((after) => before + inner + after)));
+  const inner = braces.parts.flatMap(spreadBraces);
+  mustBeFew(inner.length * rest.length);
+  return inner.flatMap((one) => rest.map((after) => before + one + after));
 }

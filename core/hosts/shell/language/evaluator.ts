@@ -58,6 +58,10 @@ export interface Reader {
   ): Promise<{ readonly replaced: ReadonlyMap<Command, Replacement>; readonly after: ((status: number) => Promise<void>) | undefined }>;
 }
 
+/** A text or a list has outgrown what there can be. */
+const isTooLong = (error: unknown): boolean =>
+  error instanceof RangeError || /^(ERR_STRING_TOO_LONG|ENOMEM)$/.test((error as NodeJS.ErrnoException).code ?? "");
+
 export class Evaluator implements BlockRunner {
   readonly words: Expander;
   readonly conditions: Conditions;
@@ -94,7 +98,8 @@ export class Evaluator implements BlockRunner {
 
   /** Runs `body` to this shell's very end: its exit, the trap for it, and the closing of its files. */
   async toEnd(body: () => Promise<unknown>): Promise<number> {
-    const { shell } = this;
+    const { shell, processes } = this;
+    processes.shells++;
     try {
       await this.landing(body);
       const action = shell.traps.get("EXIT");
@@ -109,6 +114,7 @@ export class Evaluator implements BlockRunner {
       shell.complain(error instanceof Error ? error.message : String(error));
       shell.status = 1;
     } finally {
+      processes.shells--;
       shell.ended = true;
       shell.descriptors.close();
     }
@@ -184,13 +190,20 @@ export class Evaluator implements BlockRunner {
     try {
       await this.kindOf(node);
     } catch (error) {
-      if (!(error instanceof ShellError)) throw error;
-      shell.complain(error.message);
-      shell.status = error.status;
-      if (error.leaves === "command") return;
-      if (error.leaves === "line" || shell.typed) throw new LineJump(error.status);
-      throw new ExitJump(shell.inline ? 127 : error.status);
+      this.fail(error);
     }
+  }
+
+  /** Says what is wrong, and leaves as much as the error asks for. What is no error of the language is thrown on. */
+  fail(thrown: unknown): void {
+    const { shell } = this;
+    const error = isTooLong(thrown) ? new ShellError("xmalloc: cannot allocate memory", 2, "shell") : thrown;
+    if (!(error instanceof ShellError)) throw error;
+    shell.complain(error.message);
+    shell.status = error.status;
+    if (error.leaves === "command") return;
+    if (error.leaves === "line" || shell.typed) throw new LineJump(error.status);
+    throw new ExitJump(shell.inline ? 127 : error.status);
   }
 
   private async kindOf(node: CommandNode): Promise<unknown> {
@@ -203,6 +216,7 @@ export class Evaluator implements BlockRunner {
       case "BraceGroup":
         return this.statements(node.body.commands);
       case "Subshell":
+        this.processes.mustHaveRoom();
         shell.status = await inForeground(this, shell.source.text.slice(node.pos, node.end), (leader) =>
           this.beside(
             () => undefined,

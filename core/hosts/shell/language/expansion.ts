@@ -4,7 +4,7 @@ import type { HereDocBody, ParameterExpansionPart, ProcessSubstitutionPart, Scri
 import { spreadBraces } from "./braces.ts";
 import { Fields, type Kind } from "./fields.ts";
 import { filesOf } from "./globs.ts";
-import { ShellError } from "./jumps.ts";
+import { ShellError, SignalJump } from "./jumps.ts";
 import { removed, replacedIn, transformed, withCase } from "./operations.ts";
 import { assign, isMany, sumOf, type Value, valueOf } from "./parameters.ts";
 import { keysOf, type Variable } from "./variables.ts";
@@ -46,9 +46,11 @@ export class Expander {
   async fields(word: Word): Promise<string[]> {
     const spread = this.shell.options.has("braceexpand") && word.parts?.some((part) => part.type === "BraceExpansion") === true;
     const found: string[] = [];
-    for (const one of spread ? spreadBraces(word.text).map(wordOf) : [word]) {
+    for (const one of spread ? spreadBraces(word.text) : [word]) {
+      if (spread) await this.shell.process.turn();
+      if (spread && this.shell.process.signal.aborted) throw new SignalJump(String(this.shell.process.signal.reason).replace(/^SIG/, ""));
       const fields = this.begin();
-      await this.add(one, fields, "text", "word");
+      await this.add(typeof one === "string" ? wordOf(one) : one, fields, "text", "word");
       for (const { text, pattern } of fields.finished()) {
         if (pattern === undefined || this.shell.options.has("noglob")) found.push(text);
         else found.push(...(await this.names(text, pattern)));

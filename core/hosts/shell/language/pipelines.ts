@@ -25,6 +25,11 @@ export async function list(run: Evaluator, node: PipelineNode | AndOr, typed: bo
 
 export async function background(run: Evaluator, statement: Statement, typed: boolean): Promise<void> {
   const { shell } = run;
+  try {
+    run.processes.mustHaveRoom();
+  } catch (error) {
+    run.fail(error);
+  }
   const process = run.processes.make();
   const child = run.fork(process, typed ? run.reader : undefined);
   process.inBackground = shell.interactive;
@@ -67,7 +72,7 @@ async function plainPipeline(run: Evaluator, node: PipelineNode): Promise<void> 
   const startedAt = performance.now();
   if (negated) shell.unminded++;
   try {
-    if (node.commands.length > 1) await piped(run, node);
+    if (node.commands.length > 1) await piped(run, node).catch((error: unknown) => run.fail(error));
     else if (node.commands.length === 1) await run.command(node.commands[0]!);
   } finally {
     if (negated) shell.unminded--;
@@ -95,6 +100,7 @@ function tellTime({ shell }: Evaluator, seconds: number, posix: boolean): void {
 async function piped(run: Evaluator, node: Pipeline): Promise<void> {
   const { shell } = run;
   let codes: number[] | undefined;
+  run.processes.mustHaveRoom();
   shell.status = await inForeground(run, shell.source.text.slice(node.pos, node.end), async (leader) => {
     codes = await Promise.all(startParts(run, node, leader));
     return (shell.options.has("pipefail") ? codes.findLast((code) => code !== 0) : undefined) ?? codes.at(-1)!;

@@ -1,6 +1,9 @@
 /** What runs on a host's shells: every job, subshell and program has a number by which it is ended and waited for. */
 import { asUser, currentUser, ROOT } from "../../../ground/platform/rights/user.ts";
+import { othersTurn } from "../../../ground/platform/turns.ts";
 import type { ShellHost } from "../world.ts";
+import { Appetite } from "./appetite.ts";
+import { ShellError } from "./jumps.ts";
 import type { OpenFile } from "./streams.ts";
 
 /** They do nothing to a process. */
@@ -9,7 +12,13 @@ const STOPPING: ReadonlySet<string> = new Set(["SIGSTOP", "SIGTSTP", "SIGTTIN", 
 /** They say something to one process, which mostly has a trap for them. */
 const OWN: ReadonlySet<string> = new Set(["SIGUSR1", "SIGUSR2", "SIGALRM"]);
 
+/** After Ctrl-C who reads from a pipe has so long to say what came through it, unless that was more than it could work through meanwhile. */
 const REST_MS = 300;
+const RESTS_MAX = 2;
+const REST_BYTES = 1024 * 1024;
+
+/** Shells, subshells and jobs of one login at a time. */
+const SHELLS_MAX = 1024;
 
 /** A function cannot be frozen: a stopped one is held where it next reads, writes, starts a command or ends. */
 export class Process {
@@ -17,6 +26,11 @@ export class Process {
   stoppedBy: string | undefined;
   /** a job that does not have the terminal */
   inBackground = false;
+  /** a signal has cut its work short */
+  isCut = false;
+  isOutOfMemory = false;
+  private bytesRead = 0;
+  private readonly appetite = new Appetite();
   private leader: Process | undefined;
   private readonly listeners = new Set<(stopped: boolean) => void>();
   readonly user = currentUser();
@@ -34,7 +48,8 @@ export class Process {
     return this.controller.signal;
   }
 
-  kill(signal: string): void {
+  /** @param rests how many readers within readers may still have their time */
+  kill(signal: string, rests = RESTS_MAX): void {
     if (HARMLESS.has(signal)) return;
     if (STOPPING.has(signal) || signal === "SIGCONT") return this.stop(signal === "SIGCONT" ? undefined : signal);
     this.controller.abort(signal);
@@ -42,9 +57,36 @@ export class Process {
     this.stop(undefined);
     // what it runs in the foreground ends with it, as at a terminal; who reads from a pipe may still say what came through it
     for (const child of this.children) {
-      if (child.reads && signal === "SIGINT") setTimeout(() => child.kill(signal), REST_MS).unref();
-      else child.kill(signal);
+      if (child.reads && signal === "SIGINT" && rests > 0 && !child.hasReadMuch) setTimeout(() => child.kill(signal, rests - 1), REST_MS).unref();
+      else child.kill(signal, rests);
     }
+  }
+
+  get hasReadMuch(): boolean {
+    return this.allRead > REST_BYTES;
+  }
+
+  private get allRead(): number {
+    return [...this.children].reduce((sum, child) => sum + child.allRead, this.bytesRead);
+  }
+
+  /** Between two steps of work that may have no end. @returns what to wait for, if anything */
+  turn(): Promise<void> | undefined {
+    // with all of its line or job: who goes on in a pipe would take what came so far for the whole
+    const { head } = this;
+    if (head.appetite.isTooGreat) {
+      head.isOutOfMemory = true;
+      head.kill("SIGKILL");
+    }
+    return this.continued() ?? othersTurn();
+  }
+
+  /** The same for who does not look at the signal itself. */
+  async heed(): Promise<void> {
+    await this.turn();
+    if (!this.signal.aborted) return;
+    this.isCut = true;
+    throw new Error("interrupted");
   }
 
   private stop(signal: string | undefined): void {
@@ -81,7 +123,8 @@ export class Process {
   async read(file: OpenFile, signal = this.signal): Promise<Buffer | undefined> {
     if (file.input?.isTerminal !== true) {
       const chunk = await file.read(signal);
-      await this.continued();
+      this.bytesRead += chunk?.length ?? 0;
+      await this.turn();
       return chunk;
     }
     for (;;) {
@@ -101,6 +144,10 @@ export class Process {
         end();
       }
     }
+  }
+
+  private get head(): Process {
+    return this.inBackground ? this : (this.leader?.head ?? this);
   }
 
   /** The job in the background that it is part of. */
@@ -144,12 +191,19 @@ const tables = new WeakMap<ShellHost, { nextPid: number; readonly rows: Map<numb
 export class Processes {
   /** its `$$` means the line that runs */
   login: { readonly pid: number; readonly process: Process } | undefined;
+  /** that have begun and not ended */
+  shells = 0;
   private readonly table;
   private readonly own = new Map<Process, Promise<unknown>>();
 
   constructor(private readonly host: ShellHost) {
     this.table = tables.get(host) ?? { nextPid: 2001, rows: new Map<number, ProcessRow>() };
     tables.set(host, this.table);
+  }
+
+  /** Before another shell begins: a script that calls itself ends here. @throws ShellError */
+  mustHaveRoom(): void {
+    if (this.shells >= SHELLS_MAX) throw new ShellError("fork: Resource temporarily unavailable", 254, "shell");
   }
 
   make(): Process {

@@ -71,7 +71,15 @@ export class Programs {
     const files = this.host.files;
     const input = descriptors.get(0);
     // an error of the disk names the path on this machine
-    const stderr = outputOf(descriptors.get(2), process, (text) => text.replaceAll(`${files.root}/`, "/"));
+    const shown = (text: string): string => (process.isCut ? "" : text.replaceAll(`${files.root}/`, "/"));
+    const stderr = outputOf(descriptors.get(2), process, () => undefined, shown);
+    let isFull = false;
+    const onFailure = (error: unknown): void => {
+      if (!isFull) stderr.write(`${argv[0]}: write error: ${fileError(error)}\n`);
+      isFull = true;
+      process.kill("SIGPIPE");
+    };
+    const ending = (code: number): number => (isFull ? 1 : process.signal.aborted ? exitCodeOf(process.signal.reason) : code);
     const io: ProgramIo = {
       argv: argv.slice(1),
       env,
@@ -79,7 +87,7 @@ export class Programs {
       stdin: inputOf(input, process),
       stdinIsTerminal: input?.input?.isTerminal === true,
       setEcho: (on) => input?.input?.setEcho?.(on),
-      stdout: outputOf(descriptors.get(1), process),
+      stdout: outputOf(descriptors.get(1), process, onFailure),
       stderr,
       path: (name) => files.real(name, cwd),
       descriptor: (number) => descriptors.get(number),
@@ -97,9 +105,9 @@ export class Programs {
       if (process.stoppedBy !== undefined) await process.continued();
       const code = await program(io);
       await process.continued();
-      return process.signal.aborted ? exitCodeOf(process.signal.reason) : code;
+      return ending(code);
     } catch (error) {
-      if (process.signal.aborted) return 1;
+      if (process.signal.aborted) return ending(1);
       const { path, message = String(error) } = error as Partial<NodeJS.ErrnoException>;
       stderr.write(`${argv[0]}: ${path === undefined ? message : `${files.shown(path)}: ${fileError(error)}`}\n`);
       return 1;
@@ -161,20 +169,26 @@ function inputOf(file: OpenFile | undefined, process: Process): ProgramInput {
       try {
         chunk = await process.read(file);
       } catch (error) {
-        if (process.signal.aborted) return;
+        if (process.signal.aborted) break;
         throw error;
       }
       if (chunk === undefined) return;
       yield chunk;
     }
+    // who has gathered it all would hold up the lab with work that nobody wants any more
+    if (process.hasReadMuch) await process.heed();
   };
   return { [Symbol.asyncIterator]: read, ...(file?.input?.seeks === true ? { unread: (data: Buffer) => file.unread(data) } : {}) };
 }
 
-function outputOf(file: OpenFile | undefined, process: Process, shown?: (text: string) => string): ProgramOutput {
+function outputOf(file: OpenFile | undefined, process: Process, onFailure: (error: unknown) => void, shown?: (text: string) => string): ProgramOutput {
   const output = file?.output;
   const write = (bytes: Buffer): void => {
-    if (output?.write(bytes) === false) process.kill("SIGPIPE");
+    try {
+      if (output?.write(bytes) === false) process.kill("SIGPIPE");
+    } catch (error) {
+      onFailure(error);
+    }
   };
   const held: Buffer[] = [];
   process.onStop(() => held.splice(0).forEach(write));
@@ -189,7 +203,10 @@ function outputOf(file: OpenFile | undefined, process: Process, shown?: (text: s
       if (process.stoppedBy === undefined) write(bytes);
       else held.push(bytes);
     },
-    drained: () => process.continued() ?? output?.drained?.() ?? Promise.resolve(),
+    drained: async () => {
+      await process.turn();
+      if (!process.signal.aborted) await output?.drained?.();
+    },
   };
 }
 
@@ -207,5 +224,5 @@ function takenBy(output: ProgramOutput): OpenFile {
     output.write(data);
     return true;
   };
-  return new OpenFile(undefined, { isTerminal: output.isTerminal, columns: output.columns ?? 80, write });
+  return new OpenFile(undefined, { isTerminal: output.isTerminal, columns: output.columns ?? 80, write, drained: () => output.drained?.() });
 }

@@ -56,6 +56,7 @@ function read(argv: readonly string[], shell: Shell): Asked | string {
 
 export async function startShell(start: Start, place: Omit<ShellPlace, "startShell">): Promise<number> {
   const { argv, env, cwd, descriptors, process } = start;
+  place.processes.mustHaveRoom();
   const shell = new Shell(cwd, descriptors.copy(), process, new Jobs(), false);
   shell.pid = process.pid;
   shell.umask = start.umask;

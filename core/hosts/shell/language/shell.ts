@@ -73,6 +73,8 @@ export class Shell {
   command = "";
   /** traps that run now */
   trapped = 0;
+  /** that run within each other, by `eval`, `source` and traps */
+  texts = 0;
   /** its commands are words of `bash -c` */
   inline = false;
   /** a job of one command */

@@ -1,5 +1,6 @@
 /** One command: its words, assignments and files, and then the function, built-in or program that it names. */
 import { type Assignment, type Command } from "unbash";
+import { fileError } from "../../../programs/text/file-errors.ts";
 import { givenBy, textOf } from "./assignments.ts";
 import { builtins, declaring } from "./builtins/index.ts";
 import { ReturnJump, ShellError, SignalJump } from "./jumps.ts";
@@ -94,7 +95,13 @@ export async function called(
     if (defined !== undefined) await callFunction(run, defined, argv.slice(1));
     else {
       const out = (text: string | Buffer): void => {
-        if (!shell.say(1, text) && shell.descriptors.get(1) !== undefined) throw new SignalJump("PIPE");
+        let isRead: boolean;
+        try {
+          isRead = shell.say(1, text);
+        } catch (error) {
+          throw new ShellError(`${name}: write error: ${fileError(error)}`);
+        }
+        if (!isRead && shell.descriptors.get(1) !== undefined) throw new SignalJump("PIPE");
       };
       const fail = (message: string, status = 1): number => {
         shell.complain(`${name}: ${message}`);

@@ -1,6 +1,7 @@
 /** What commands read and write: open files, pipes and the terminal. All who hold one share its place, and it closes behind the last. */
-import { closeSync, readSync, writeSync } from "node:fs";
+import { closeSync, readSync } from "node:fs";
 import type { OpenDescriptor } from "../../../programs/program.ts";
+import { writeWhole } from "../../../programs/text/write-whole.ts";
 import type { ShellInput } from "../terminal.ts";
 
 export interface Input {
@@ -79,7 +80,7 @@ export function realFile(file: number, reads: boolean, writes: boolean): OpenFil
     return size === 0 ? undefined : chunk.subarray(0, size);
   };
   const write = (data: Buffer): boolean => {
-    for (let at = 0; at < data.length;) at += writeSync(file, data, at);
+    writeWhole(file, data);
     return true;
   };
   return new OpenFile(reads ? { isTerminal: false, seeks: true, read, close } : undefined, writes ? { isTerminal: false, write, close } : undefined, file);
@@ -105,16 +106,22 @@ export function terminalInput(input: ShellInput): OpenFile {
   return new OpenFile({ isTerminal: input.isTerminal, read: (signal) => input.read(signal), setEcho: (on) => input.setEcho?.(on) }, undefined, undefined, true);
 }
 
+const CAPTURE_BYTES = 512 * 1024 * 1024;
+
 /** Keeps what is written, for `$(...)`. */
 export class Capture implements Output {
   readonly isTerminal = false;
   private readonly parts: Buffer[] = [];
+  private size = 0;
 
   write(data: Buffer): boolean {
-    this.parts.push(data);
-    return true;
+    this.size += data.length;
+    if (this.size <= CAPTURE_BYTES) this.parts.push(data);
+    return this.size <= CAPTURE_BYTES;
   }
+  /** @throws RangeError where more came than it keeps */
   get bytes(): Buffer {
+    if (this.size > CAPTURE_BYTES) throw new RangeError("too much");
     return this.parts.length === 1 ? this.parts[0]! : Buffer.concat(this.parts);
   }
 }

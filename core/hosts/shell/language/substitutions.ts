@@ -26,6 +26,9 @@ interface Family {
   beside(prepare: (shell: Shell) => void, body: (child: Child) => Promise<unknown>): Promise<number>;
 }
 
+/** Exit codes above it tell of a signal. */
+const SIGNALLED = 128;
+
 export class Substitutions {
   /** exit code of the last `$( )` of a command */
   status: number | undefined;
@@ -62,6 +65,7 @@ export class Substitutions {
   }
 
   async capture(script: Script | undefined, text: string): Promise<string> {
+    this.family.processes.mustHaveRoom();
     const kept = new Capture();
     const commands = script?.commands ?? [];
     const only = commands.length === 1 && commands[0]!.command.type === "Command" ? commands[0]!.command : undefined;
@@ -83,6 +87,7 @@ export class Substitutions {
     );
     // `$?` of the same command is its exit code
     this.family.shell.status = this.status;
+    if (this.family.shell.process.signal.aborted && this.status > SIGNALLED) return "";
     return kept.bytes.toString("utf8").replaceAll("\0", "").replace(/\n+$/, "");
   }
 

@@ -1,6 +1,7 @@
 /** `[[ ... ]]` */
 import type { TestExpression } from "unbash";
 import type { Runner } from "./builtins/builtin.ts";
+import { Expression } from "../../../programs/text/expression.ts";
 import { ShellError } from "./jumps.ts";
 import { matches, unquoted } from "./patterns.ts";
 import { traceQuoted } from "./quote.ts";
@@ -59,7 +60,7 @@ function fits(text: string, source: string, { shell }: Runner): boolean {
   const written = source.replace(/\[:(\w+):\]/g, (whole, name: string) => CLASSES[name] ?? whole).replace(/\[(\^?)\]/g, "[$1\\]");
   let found: RegExpExecArray | null;
   try {
-    found = new RegExp(written, shell.shopts.has("nocasematch") ? "is" : "s").exec(text);
+    found = new Expression(() => ({ source: written, flags: shell.shopts.has("nocasematch") ? "is" : "s", mayFallShort: false })).find(text, 0);
   } catch {
     throw new ShellError("syntax error in regular expression", 2);
   }

@@ -1,16 +1,21 @@
 /** Runs a text line by line: what stands in front of a syntax error is carried out, and aliases count from the next line on. */
 import { parse, type Statement } from "unbash";
 import { withAliases } from "./aliases.ts";
-import { LineJump } from "./jumps.ts";
+import { LineJump, ShellError } from "./jumps.ts";
 import { lineAt, readSource, type Source } from "./syntax.ts";
 import type { Evaluator } from "./evaluator.ts";
+
+/** A file that reads itself ends here. */
+const NESTED_MAX = 1000;
 
 /** Commands of a text, line by line: those in front of a mistake are carried out. */
 export async function runText(run: Evaluator, source: Source): Promise<number> {
   const { shell } = run;
+  if (shell.texts >= NESTED_MAX) throw new ShellError(`maximum eval and source nesting level exceeded (${NESTED_MAX})`, 1, "line");
   const { source: before, at } = shell;
   const text = source.text.endsWith("\n") ? source.text : `${source.text}\n`;
   shell.source = { ...source, text };
+  shell.texts++;
   try {
     const reading = readSource(text.slice(0, -1));
     const script = reading.kind === "whole" ? reading.script : parse(text);
@@ -38,6 +43,7 @@ export async function runText(run: Evaluator, source: Source): Promise<number> {
     }
     return shell.status;
   } finally {
+    shell.texts--;
     shell.source = before;
     shell.at = at;
   }

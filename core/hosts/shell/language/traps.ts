@@ -3,23 +3,16 @@ import type { PipelineNode } from "unbash";
 import { ExitJump, SignalJump } from "./jumps.ts";
 import type { Evaluator } from "./evaluator.ts";
 
-/** Others get their turn after so long, ms. */
-const TURN_MS = 10;
-let turnAt: number | undefined;
 let turns = 0;
 
 /** Others get their turn now and then, and signals are heeded. */
 export function turn(run: Evaluator): Promise<void> | undefined {
-  if (run.shell.process.signal.aborted) return signalled(run);
-  if (run.shell.process.stoppedBy !== undefined) return run.shell.process.continued()?.then(() => turn(run));
+  const { process } = run.shell;
+  if (process.signal.aborted) return signalled(run);
+  if (process.stoppedBy !== undefined) return process.continued()?.then(() => turn(run));
+  // the clock costs as much as a small command
   if ((++turns & 15) !== 0) return undefined;
-  if (turnAt === undefined) {
-    // nobody waits yet: it counts from here until the others have had theirs
-    turnAt = performance.now();
-    setImmediate(() => (turnAt = undefined));
-  }
-  if (performance.now() - turnAt < TURN_MS) return undefined;
-  return new Promise((resolve) => setImmediate(() => resolve(run.shell.process.signal.aborted ? signalled(run) : undefined)));
+  return process.turn()?.then(() => (process.signal.aborted ? signalled(run) : undefined));
 }
 
 /** `set -e` and ERR: of a block only what fails in it counts, and that has been looked at. */

@@ -38,6 +38,7 @@ function terminalFiles(terminal: ShellTerminal): Descriptors {
         asUser(ROOT, () => terminal[stream](data));
         return true;
       },
+      drained: () => terminal.drained?.(),
     });
   const files = new Descriptors();
   files.set(0, terminalInput(terminal.input));
@@ -83,7 +84,10 @@ export class TypedShell {
     try {
       for (const statement of reading.script.commands) await asUser(this.options.user, () => this.evaluator.statement(statement, true));
     } catch (jump) {
-      if (jump instanceof ExitJump) await this.end(jump.status);
+      if (process.isOutOfMemory) {
+        shell.say(2, "Killed (out of memory)\n");
+        shell.status = exitCodeOf("KILL");
+      } else if (jump instanceof ExitJump) await this.end(jump.status);
       // `kill $$` ends a script
       else if (jump instanceof SignalJump && jump.signal !== "PIPE" && !signal.aborted && !shell.interactive) await this.end(exitCodeOf(jump.signal));
       else if (jump instanceof SignalJump) shell.status = jump.signal === "TERM" ? 143 : 130;

@@ -14,11 +14,11 @@ async function bc(call: Tool): Promise<number> {
   const program = new BcProgram(
     (text) => call.io.stdout.write(text),
     call.has("l"),
-    () => call.io.signal.aborted,
+    () => call.io.job?.heed(),
   );
-  const run = (file: string, line: number, text: string): void => {
+  const run = async (file: string, line: number, text: string): Promise<void> => {
     try {
-      program.run(text);
+      await program.run(text);
     } catch (error) {
       if (error instanceof BcSyntaxError) call.io.stderr.write(`${file} ${line + (error.token === "\n" ? 1 : 0)}: ${error.message}\n`);
       else if (error instanceof BcError) call.io.stderr.write(`Runtime error (func=(main), adr=${text.trim().length}): ${error.message}\n`);
@@ -37,10 +37,10 @@ async function bc(call: Tool): Promise<number> {
         if (isOpen(waiting)) continue;
         const text = waiting;
         waiting = "";
-        run(file, line, text);
+        await run(file, line, text);
       }
     }
-    if (waiting + left !== "") run(file, line + 1, waiting + left);
+    if (waiting + left !== "") await run(file, line + 1, waiting + left);
   };
   try {
     for (const file of call.words) {

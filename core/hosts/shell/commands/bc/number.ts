@@ -15,9 +15,24 @@ export const ONE: Decimal = { digits: 1n, scale: 0 };
 export const whole = (value: number | bigint): Decimal => ({ digits: BigInt(value), scale: 0 });
 export const truth = (value: boolean): Decimal => (value ? ONE : ZERO);
 
+/** One step with a longer number would hold up the whole lab. */
+const DIGITS_MAX = 100_000;
+const LARGEST = 1n << BigInt(Math.ceil(DIGITS_MAX * Math.log2(10)));
+const tooLong = (): BcError => new BcError(`numbers have at most ${DIGITS_MAX} digits here`);
+
+const tens = new Map<number, bigint>();
+
+/** A series asks for the same few again and again. */
+function tenTo(exponent: number): bigint {
+  if (exponent > 2 * DIGITS_MAX) throw tooLong();
+  if (tens.size > 64) tens.clear();
+  if (!tens.has(exponent)) tens.set(exponent, 10n ** BigInt(exponent));
+  return tens.get(exponent)!;
+}
+
 /** What is too much is cut off, as bc does it. */
 export function withScale({ digits, scale }: Decimal, wanted: number): Decimal {
-  return { digits: wanted >= scale ? digits * 10n ** BigInt(wanted - scale) : digits / 10n ** BigInt(scale - wanted), scale: wanted };
+  return { digits: wanted >= scale ? digits * tenTo(wanted - scale) : digits / tenTo(scale - wanted), scale: wanted };
 }
 
 export const toInteger = (value: Decimal): number => Number(withScale(value, 0).digits);
@@ -36,6 +51,7 @@ export function add(a: Decimal, b: Decimal): Decimal {
 export const negated = ({ digits, scale }: Decimal): Decimal => ({ digits: -digits, scale });
 
 export function multiply(a: Decimal, b: Decimal, scale: number): Decimal {
+  if (a.digits > LARGEST || -a.digits > LARGEST) throw tooLong();
   const all = a.scale + b.scale;
   return withScale({ digits: a.digits * b.digits, scale: all }, Math.min(all, Math.max(scale, a.scale, b.scale)));
 }
@@ -55,6 +71,7 @@ export function remainder(a: Decimal, b: Decimal, scale: number): Decimal {
 export function power(a: Decimal, b: Decimal, scale: number): Decimal {
   const exponent = toInteger(b);
   const size = Math.abs(exponent);
+  if (size * Math.log10(Math.min(Number.MAX_VALUE, Math.abs(Number(a.digits)))) > 2 * DIGITS_MAX) throw tooLong();
   const all: Decimal = { digits: a.digits ** BigInt(size), scale: a.scale * size };
   return exponent < 0 ? divide(ONE, all, scale) : withScale(all, Math.min(all.scale, Math.max(scale, a.scale)));
 }
@@ -89,7 +106,12 @@ export function shown({ digits, scale }: Decimal, base: number): string {
   const sign = digits < 0n ? "-" : "";
   const size = digits < 0n ? -digits : digits;
   if (size === 0n) return "0";
-  const unit = 10n ** BigInt(scale);
+  const inLines = (text: string): string => (sign + text).replace(new RegExp(`.{${LINE - 1}}(?=..)`, "g"), "$&\\\n");
+  if (base === 10) {
+    const all = size.toString().padStart(scale, "0");
+    return inLines(scale === 0 ? all : `${all.slice(0, -scale)}.${all.slice(-scale)}`);
+  }
+  const unit = tenTo(scale);
   let [before, behind] = [size / unit, size % unit];
   const digitOf = (value: bigint): string => (base <= 16 ? DIGITS[Number(value)]! : ` ${String(value).padStart(String(base - 1).length, "0")}`);
   let text = before === 0n && base <= 16 ? "" : before === 0n ? digitOf(0n) : "";
@@ -103,5 +125,5 @@ export function shown({ digits, scale }: Decimal, base: number): string {
       behind %= unit;
     }
   }
-  return (sign + text).replace(new RegExp(`.{${LINE - 1}}(?=..)`, "g"), "$&\\\n");
+  return inLines(text);
 }

@@ -29,7 +29,8 @@ export class Quit extends Error {}
 class Break extends Error {}
 
 type Value = () => Decimal;
-type Step = () => void;
+/** Only a loop waits: for others to have their turn. */
+type Step = () => void | Promise<void>;
 
 const TOKEN = /\s*(?:\/\*[\s\S]*?\*\/|#.*|\\\n)*[ \t]*(\n|"[^"]*"|[\dA-F]*\.?[\dA-F]+\.?|[a-z]\w*|\+\+|--|[-+*/%^=!<>]=|&&|\|\||[-+*/%^=<>!(){}[\],;])/y;
 
@@ -41,7 +42,7 @@ export class BcProgram {
   constructor(
     private readonly write: (text: string) => void,
     private readonly hasFunctions: boolean,
-    private readonly isEnded: () => boolean,
+    private readonly heed: () => Promise<void> | undefined,
   ) {
     if (hasFunctions) this.variables.set("scale", whole(20));
     this.variables.set("ibase", whole(10));
@@ -49,7 +50,7 @@ export class BcProgram {
   }
 
   /** @throws BcSyntaxError, BcError, Quit */
-  run(text: string): void {
+  async run(text: string): Promise<void> {
     this.tokens = [];
     this.at = 0;
     TOKEN.lastIndex = 0;
@@ -73,7 +74,7 @@ export class BcProgram {
       if (this.taken("\n", ";") !== undefined) continue;
       const step = this.statement();
       if (this.at < this.tokens.length && this.taken("\n", ";") === undefined) throw this.unexpected();
-      step();
+      await step();
     }
   }
 
@@ -106,7 +107,9 @@ export class BcProgram {
     if (this.taken("{") !== undefined) {
       const steps: Step[] = [];
       while (this.taken("}") === undefined) if (this.taken("\n", ";") === undefined) steps.push(this.statement());
-      return () => steps.forEach((step) => step());
+      return async () => {
+        for (const step of steps) await step();
+      };
     }
     switch (this.taken("quit", "halt", "break", "print", "if", "while", "for")) {
       case "quit":
@@ -139,13 +142,13 @@ export class BcProgram {
         const [first, condition, next] = [part(";"), part(";"), part(")")];
         this.skipLines();
         const body = this.statement();
-        const loop = this.loop(condition ?? ((): Decimal => ONE), () => {
-          body();
+        const loop = this.loop(condition ?? ((): Decimal => ONE), async () => {
+          await body();
           next?.();
         });
         return () => {
           first?.();
-          loop();
+          return loop();
         };
       }
       default:
@@ -179,7 +182,7 @@ export class BcProgram {
   }
 
   private printed(): Step {
-    const parts: Step[] = [];
+    const parts: (() => void)[] = [];
     do {
       const token = this.tokens[this.at] ?? "";
       if (token.startsWith('"')) {
@@ -205,9 +208,12 @@ export class BcProgram {
   }
 
   private loop(condition: Value, body: Step): Step {
-    return () => {
+    return async () => {
       try {
-        while (condition().digits !== 0n && !this.isEnded()) body();
+        while (condition().digits !== 0n) {
+          await body();
+          await this.heed();
+        }
       } catch (error) {
         if (!(error instanceof Break)) throw error;
       }

@@ -4,7 +4,7 @@ import { GzipError } from "../../gzip-stream.ts";
 import { fileError } from "../../../../programs/text/file-errors.ts";
 import { ArchiveError, CutArchiveError } from "../../tar-archive.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { fileInput } from "../file-input.ts";
+import { piecesOf } from "../../../../programs/text/input.ts";
 import { type Arguments, type Member, Misuse, readArguments } from "./arguments.ts";
 import { pack } from "./pack.ts";
 import { Fatal, Run } from "./run.ts";
@@ -82,7 +82,7 @@ async function named(io: ProgramIo, asked: Arguments): Promise<readonly Member[]
     }
     const parts: Buffer[] = [];
     try {
-      for await (const piece of fileInput(io, member.name)) parts.push(piece);
+      for await (const piece of piecesOf(io, member.name)) parts.push(piece);
     } catch (error) {
       throw new Fatal(`${member.name}: Cannot stat: ${fileError(error)}`);
     }

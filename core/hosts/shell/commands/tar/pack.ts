@@ -40,7 +40,7 @@ export async function pack(run: Run, members: readonly Member[]): Promise<void> 
   if (asked.verb === "create" && file === "-" && run.io.stdout.isTerminal)
     throw new Fatal("Refusing to write archive contents to terminal (missing -f option?)");
   const packer = new Packer(run, asked.verb === "update" ? await timesIn(run) : new Map());
-  const target = file === "-" ? undefined : opened(run);
+  const target = file === "-" || file === "/dev/null" ? undefined : opened(run);
   packer.archive = target?.inode;
   const source = inRecords(
     writeTar((add) => packer.all(members, add)),
@@ -50,7 +50,7 @@ export async function pack(run: Run, members: readonly Member[]): Promise<void> 
   if (target !== undefined) await pipeline(bytes, createWriteStream("", { fd: target.number, start: target.start }), { signal: run.io.signal });
   else
     for await (const piece of bytes) {
-      run.io.stdout.write(piece);
+      if (file === "-") run.io.stdout.write(piece);
       await run.io.stdout.drained?.();
       run.io.signal.throwIfAborted();
     }

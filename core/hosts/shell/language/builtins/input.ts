@@ -1,4 +1,5 @@
 /** read and mapfile. */
+import { mustFit } from "../../../../programs/text/input.ts";
 import { Arguments } from "../../../../programs/text/getopt.ts";
 import { pause } from "../../../../ground/platform/pause.ts";
 import { fileError } from "../../../../programs/text/file-errors.ts";
@@ -37,7 +38,9 @@ async function upTo(process: Process, file: OpenFile, end: number, count: number
       return { bytes: Buffer.concat([...parts, chunk.subarray(0, left)]), end: "count" };
     }
     parts.push(chunk);
-    size += chunk.length;
+    mustFit((size += chunk.length));
+    // an input that always has more lets nobody wait, and so nobody see the signal
+    if (signal.aborted) return { bytes: Buffer.alloc(0), end: undefined };
   }
 }
 
@@ -167,6 +170,7 @@ async function mapfile({ argv, shell, run, fail }: BuiltinCall): Promise<number>
   for (let skipped = Number(flags["s"] ?? 0); lines.length < most;) {
     // what cannot be read has no lines
     const piece = await upTo(shell.process, file, end, Infinity, shell.process.signal).catch((): Piece => ({ bytes: Buffer.alloc(0), end: undefined }));
+    if (shell.process.signal.aborted) return 1;
     if (piece.end === undefined && piece.bytes.length === 0) break;
     const line = piece.bytes.toString("utf8") + (flags["t"] === undefined && piece.end !== undefined ? String.fromCharCode(end) : "");
     if (skipped > 0) skipped--;

@@ -1,0 +1,97 @@
+/** The programs of all hosts share the lab's thread, memory and disk: no line may take one of them for itself. */
+import { afterAll, describe, expect, it } from "vitest";
+import { openssl } from "../../programs/openssl/index.ts";
+import { ShellSession } from "./shell-session.ts";
+import { CapturingTerminal } from "./terminal.ts";
+import { TerminalSession } from "./terminal-session.ts";
+import { runLines, smallWorld } from "./testing/small-world.ts";
+
+const world = smallWorld({ openssl });
+const host = world.host("m1")!;
+afterAll(() => world.remove());
+
+/** Ctrl-C comes from a timer, and so only if the line lets others have their turn. */
+async function interrupted(line: string): Promise<{ code: number; out: string; err: string }> {
+  const terminal = new CapturingTerminal();
+  const session = new ShellSession({ world, host, terminal, interactive: false });
+  const end = new AbortController();
+  const running = session.run(line, end.signal);
+  setTimeout(() => end.abort("SIGINT"), 40);
+  const code = await running;
+  await session.close();
+  return { code, out: terminal.stdout.toString(), err: terminal.stderr.toString() };
+}
+
+describe("Ctrl-C ends without a word, and without a result of half the input", () => {
+  const readers = ["wc", "md5sum", "cksum", "tail -1", "grep x", "sed -n '$p'", "strings", "cmp - /dev/zero", "read x", "mapfile x"];
+  const writers = ["cat", "tr a b", "od -v", "xxd", "hexdump -Cv", "gzip", "base64", "head -n -1"];
+  it.each([
+    ...readers.map((reader) => `${reader} </dev/zero`),
+    ...writers.map((writer) => `${writer} </dev/zero >/dev/null`),
+    "sha256sum /dev/zero",
+    "grep -q 'not in it' /dev/urandom",
+    "x=$(yes)",
+    "seq inf >/dev/null",
+    "shuf -r -i 1-9 >/dev/null",
+    "factor 1000000000000000000000000000057",
+    "bc <<<'while (1) {}'",
+    "openssl rand 2000000000 >/dev/null",
+    ": {1..1000}{1..1000}",
+  ])("%s", async (line) => {
+    expect(await interrupted(line)).toEqual({ code: 130, out: "", err: "" });
+  });
+
+  it("dd tells how far it came", async () => {
+    const { code, err } = await interrupted("dd if=/dev/zero of=/dev/null");
+    expect([code, err]).toEqual([130, expect.stringMatching(/^\d+\+0 records in\n\d+\+0 records out\n\d+ bytes \(.*\) copied, /)]);
+  });
+
+  it("sort leaves the file that it was to write as it is", async () => {
+    await runLines(world, "echo before >kept");
+    expect((await interrupted("sort -o kept </dev/zero")).code).toBe(130);
+    expect((await runLines(world, "cat kept")).out).toBe("before\n");
+  });
+});
+
+describe("what would have no end is refused", () => {
+  const [memory, fork, nested] = [/xmalloc: cannot allocate memory/, /fork: Resource temporarily unavailable/, /maximum eval and source nesting level/];
+  it.each([
+    ["echo {1..100000000}", memory],
+    ["echo {1..2000}{1..2000}", memory],
+    ["printf '%1000000000s'", memory],
+    ["f() { (f); }; f", fork],
+    ["echo ./again >again; chmod +x again; ./again", fork],
+    ["echo '. ./itself' >itself; . ./itself", nested],
+    ["bc <<<'9^9^9'", /at most 100000 digits/],
+  ])("%s", async (line, complaint) => {
+    const { out, err } = await runLines(world, line, "echo next");
+    expect([out, err]).toEqual(["next\n", expect.stringMatching(complaint)]);
+  });
+
+  // other systems may give a file all of its length at once
+  it.runIf(process.platform === "linux").each([
+    ["yes >>full", "yes: write error"],
+    ["yes | tee -a full >/dev/null", "tee: full"],
+    ["dd if=/dev/zero of=full bs=1M seek=8192 status=none", "dd: error writing 'full'"],
+    ["printf '%5000000s' >>full", "bash: printf: write error"],
+  ])("%s stops before the user's disk is full", async (line, who) => {
+    expect(await runLines(world, "truncate -s 8G full", line, "echo $?; rm full")).toMatchObject({ out: "1\n", err: `${who}: No space left on device\n` });
+  });
+
+  it("answers at once where a pattern has many ways to fail, and draws from a range without making it", async () => {
+    const { out } = await runLines(world, `[[ ${"a".repeat(60)} =~ (a+)+b ]]; echo $?`, "shuf -i 1000000000-9999999999 -n 1");
+    expect(out).toMatch(/^1\n\d{10}\n$/);
+  });
+});
+
+it("a terminal takes no more than a window can draw", async () => {
+  let size = 0;
+  const session = new TerminalSession({ world, host, columns: 80, rows: 24, onOutput: (data) => (size += data.length), onEnd: () => undefined });
+  session.start();
+  const began = performance.now();
+  session.write("yes\r");
+  await expect.poll(() => size).toBeGreaterThan(60_000);
+  // a slower machine only has less
+  expect(size).toBeLessThan(200 * (performance.now() - began + 400));
+  await session.close();
+});

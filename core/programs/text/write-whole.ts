@@ -1,0 +1,18 @@
+/** Writing into a file of a host, which lies on the user's own disk. */
+import { fstatSync, writeSync } from "node:fs";
+
+/** As large as etcd suggests that a database gets. `yes > file` ends here, and not where the user's disk does. */
+export const FILE_BYTES_MAX = 8 * 1024 ** 3;
+/** Sizes are looked at once in so many bytes. */
+const LOOK_BYTES = 4 * 1024 ** 2;
+let unseen = 0;
+
+/** @param position in the file, where that is not its own @throws an error of the file system */
+export function writeWhole(file: number, bytes: Buffer, position?: number): void {
+  unseen += bytes.length;
+  if (unseen >= LOOK_BYTES) {
+    unseen = 0;
+    if (fstatSync(file).size >= FILE_BYTES_MAX) throw Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
+  }
+  for (let at = 0; at < bytes.length;) at += writeSync(file, bytes, at, bytes.length - at, position === undefined ? null : position + at);
+}

@@ -1,0 +1,35 @@
+### head and tail across the pieces in which a file is read
+seq 60000 > f
+tail -n 30000 f | sed -n '1p;$p'; tail -n +59999 f; head -n -59998 f; head -n 40000 f | tail -1
+tail -c 200000 f | cksum; tail -c +200000 f | cksum; head -c -200000 f | cksum; tail -c 999999 f | cksum
+cat f | tail -n 25000 | cksum; cat f | head -n -25000 | cksum; cat f | tail -c 100001 | cksum; tail -n 0 f; head -n 0 f; head -n -0 f | cksum
+printf 'no end' >> f; tail -n 2 f; echo; head -n -1 f | tail -1; rm f
+### wc of words and characters that lie across two pieces
+yes 'äöü 日本語	word' | head -n 30000 > f
+wc f; wc -m f; wc -L f; cat f | wc -lwmc; rm f
+### cmp of long files
+seq 60000 > a; sed 's/^50000$/50001/' a > b; head -c 200000 a > c
+cmp a b; cmp -l a b; cmp -b a b; cmp a c; cmp -n 200000 a c; echo $?; cat a | cmp - b; cmp -i 290000 a b; echo $?; cmp -i 2:0 a <(tail -c +3 a); echo $?
+cmp -l c b; cmp -s a c; echo $?; rm a b c
+### dumps of a long file
+seq 40000 > f
+od -A d -t x1z -w24 f | cksum; od -c -j 98000 -N 700 f | cksum; xxd f | cksum; xxd -p -s 100000 f | cksum; xxd -i f | cksum; xxd -c 7 -s 98300 -l 20 f
+hexdump -C f | cksum; hexdump -C -s 98296 -n 24 f; hexdump -ve '3/1 "%02x" "\n"' -n 99999 f | cksum; xxd f | xxd -r | cmp - f; rm f
+### the zeros of a log are one star
+{ echo start; head -c 300000 /dev/zero; echo end; } > wal
+hexdump -C wal; od wal; rm wal
+### a dump ends with who reads it
+truncate -s 4G db
+xxd db | head -2; od -v db | head -2; hexdump -Cv db | head -2; tail -c 3 db | od; file -b db; rm db
+xxd < /dev/zero | head -1; cat /dev/urandom | strings -n 3 | head -2 | wc -l
+### strings that lie across two pieces
+{ head -c 98300 /dev/zero; printf '/registry/pods/default/web'; head -c 98290 /dev/zero; printf 'abc'; } > db
+strings -t d db; cat db | strings -n 3; rm db
+### dd reads no more than it is asked for, and tells sizes in two units
+seq 30000 > f
+{ dd bs=4 count=1 status=none; echo; head -1; } < f; dd if=f bs=1000 skip=98 count=1 status=none | cksum; cat f | dd bs=1 skip=7 count=4 status=none
+for n in 1 999 1000 1024 20000 1048576; do dd if=/dev/zero of=/dev/null bs=$n count=1 2>&1 | sed 's/copied.*//'; done; rm f
+### tar to nowhere tells whether all can be read
+mkdir d; echo a > d/a; tar cvf /dev/null d; echo $?
+### xargs -l
+printf 'a b\nc d\ne\n' | xargs -l echo; printf 'a b\nc d\ne\n' | xargs -l2 echo
