@@ -1,5 +1,6 @@
 /** The programs of all hosts share the lab's thread, memory and disk: no line may take one of them for itself. */
 import { afterAll, describe, expect, it } from "vitest";
+import { pause } from "../../ground/platform/pause.ts";
 import { openssl } from "../../programs/openssl/index.ts";
 import { ShellSession } from "./shell-session.ts";
 import { CapturingTerminal } from "./terminal.ts";
@@ -84,14 +85,18 @@ describe("what would have no end is refused", () => {
   });
 });
 
-it("a terminal takes no more than a window can draw", async () => {
-  let size = 0;
-  const session = new TerminalSession({ world, host, columns: 80, rows: 24, onOutput: (data) => (size += data.length), onEnd: () => undefined });
-  session.start();
-  const began = performance.now();
-  session.write("yes\r");
-  await expect.poll(() => size).toBeGreaterThan(60_000);
-  // a slower machine only has less
-  expect(size).toBeLessThan(200 * (performance.now() - began + 400));
-  await session.close();
-});
+it.each(["yes", "awk 'BEGIN { while (1) print }'", "echo | sed ':a;p;ba'", "bc <<<'while (1) 1'"])(
+  "a terminal takes no more of %s than a window can draw",
+  async (line) => {
+    let size = 0;
+    const session = new TerminalSession({ world, host, columns: 80, rows: 24, onOutput: (data) => (size += data.length), onEnd: () => undefined });
+    session.start();
+    const began = performance.now();
+    session.write(`${line}\r`);
+    await expect.poll(() => size).toBeGreaterThan(10_000);
+    await pause(300, new AbortController().signal);
+    // a slower machine only has less; a quick one may write for one turn before it is asked to wait
+    expect(size).toBeLessThan(200 * (performance.now() - began) + 1_200_000);
+    await session.close();
+  },
+);

@@ -2,6 +2,7 @@
  * A unit's command that is no program of the lab's own: a script, or a line of shell. It runs in the lab's shell on its host,
  * without what a login shell would bring along, as systemd and cron run it.
  */
+import { TerminalPace } from "../shell/terminal-pace.ts";
 import { mayRun } from "../shell/may-run.ts";
 import { quote } from "../shell/language/quote.ts";
 import { ShellSession } from "../shell/shell-session.ts";
@@ -45,8 +46,13 @@ export class ScriptService implements RunningService {
     const { world, host, environment, cwd, user } = start;
     const notifying = start.notifies === true && { NOTIFY_SOCKET: "/run/systemd/notify", SYSTEMD_EXEC_PID: String(start.pid) };
     const cutter = new LineCutter(start.log);
-    const take = (data: Buffer | string): void => cutter.add(typeof data === "string" ? Buffer.from(data) : data);
-    const terminal: ShellTerminal = { isTerminal: false, columns: 80, input: noInput, out: take, err: take };
+    // the journal is drawn by a window, too
+    const pace = new TerminalPace();
+    const take = (data: Buffer | string): void => {
+      pace.took(data.toString());
+      cutter.add(typeof data === "string" ? Buffer.from(data) : data);
+    };
+    const terminal: ShellTerminal = { isTerminal: false, columns: 80, input: noInput, out: take, err: take, drained: () => pace.drained() };
     this.session = new ShellSession({
       world,
       host,

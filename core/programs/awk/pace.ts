@@ -3,7 +3,7 @@ import type { ProgramIo } from "../program.ts";
 import { Interrupted } from "./faults.ts";
 
 /** Longest time in one go. */
-const TURN_MS = 40;
+const TURN_MS = 10;
 /** The clock is read once in so many questions. */
 const QUESTIONS = 512;
 /** Calls within calls, after which the stack is left and a new one begun. */

@@ -105,6 +105,7 @@ export class Machine implements Current {
   private async rest(): Promise<void> {
     this.jumps = 0;
     await setImmediate();
+    await this.io.stdout.drained?.();
     this.heedSignal();
   }
 

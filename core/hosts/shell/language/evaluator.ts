@@ -169,17 +169,8 @@ export class Evaluator implements BlockRunner {
     }
   }
 
-  async untilSignal<T>(promise: Promise<T>): Promise<T | undefined> {
-    const { signal } = this.shell.process;
-    if (signal.aborted) return undefined;
-    let stop = (): void => undefined;
-    const signalled = new Promise<undefined>((resolve) => (stop = () => resolve(undefined)));
-    signal.addEventListener("abort", stop, { once: true });
-    try {
-      return await Promise.race([promise, signalled]);
-    } finally {
-      signal.removeEventListener("abort", stop);
-    }
+  untilSignal<T>(promise: Promise<T>): Promise<T | undefined> {
+    return this.shell.process.unlessEnded(promise);
   }
 
   async command(node: CommandNode): Promise<void> {

@@ -119,6 +119,20 @@ export class Process {
     });
   }
 
+  /** @returns undefined where a signal ends it first */
+  async unlessEnded<T>(promise: Promise<T>): Promise<T | undefined> {
+    const { signal } = this;
+    if (signal.aborted) return undefined;
+    let stop = (): void => undefined;
+    const signalled = new Promise<undefined>((resolve) => (stop = () => resolve(undefined)));
+    signal.addEventListener("abort", stop, { once: true });
+    try {
+      return await Promise.race([promise, signalled]);
+    } finally {
+      signal.removeEventListener("abort", stop);
+    }
+  }
+
   /** Only who runs in the foreground waits for keys: a job that asks for them is stopped. Rejects when `signal` aborts first. */
   async read(file: OpenFile, signal = this.signal): Promise<Buffer | undefined> {
     if (file.input?.isTerminal !== true) {

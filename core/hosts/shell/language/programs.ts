@@ -80,6 +80,7 @@ export class Programs {
       process.kill("SIGPIPE");
     };
     const ending = (code: number): number => (isFull ? 1 : process.signal.aborted ? exitCodeOf(process.signal.reason) : code);
+    const stdout = outputOf(descriptors.get(1), process, onFailure);
     const io: ProgramIo = {
       argv: argv.slice(1),
       env,
@@ -87,13 +88,17 @@ export class Programs {
       stdin: inputOf(input, process),
       stdinIsTerminal: input?.input?.isTerminal === true,
       setEcho: (on) => input?.input?.setEcho?.(on),
-      stdout: outputOf(descriptors.get(1), process, onFailure),
+      stdout,
       stderr,
       path: (name) => files.real(name, cwd),
       descriptor: (number) => descriptors.get(number),
       addressBook: this.host.addressBook,
       signal: process.signal,
-      job: process,
+      job: {
+        onStop: (listener) => process.onStop(listener),
+        continued: () => process.continued(),
+        heed: () => stdout.drained().then(() => process.heed()),
+      },
       umask: start.umask,
       spawn: (childArgv, childEnv, streams) => this.spawn(start, childArgv, childEnv, streams),
     };
@@ -181,7 +186,12 @@ function inputOf(file: OpenFile | undefined, process: Process): ProgramInput {
   return { [Symbol.asyncIterator]: read, ...(file?.input?.seeks === true ? { unread: (data: Buffer) => file.unread(data) } : {}) };
 }
 
-function outputOf(file: OpenFile | undefined, process: Process, onFailure: (error: unknown) => void, shown?: (text: string) => string): ProgramOutput {
+function outputOf(
+  file: OpenFile | undefined,
+  process: Process,
+  onFailure: (error: unknown) => void,
+  shown?: (text: string) => string,
+): Required<ProgramOutput> {
   const output = file?.output;
   const write = (bytes: Buffer): void => {
     try {
@@ -205,7 +215,8 @@ function outputOf(file: OpenFile | undefined, process: Process, onFailure: (erro
     },
     drained: async () => {
       await process.turn();
-      if (!process.signal.aborted) await output?.drained?.();
+      const full = output?.drained?.();
+      if (full !== undefined) await process.unlessEnded(full);
     },
   };
 }

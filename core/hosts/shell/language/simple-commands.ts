@@ -111,7 +111,7 @@ export async function called(
       const status = typeof result === "number" ? result : await result;
       shell.status = status;
       const full = shell.descriptors.get(1)?.output?.drained?.();
-      if (full !== undefined) await full;
+      if (full !== undefined) await run.untilSignal(full);
     }
   } finally {
     if (options.scope.size > 0) shell.variables.pop();
