@@ -25,7 +25,7 @@ export async function yq(io: ProgramIo, read: (name: string) => Promise<Buffer>)
     SPEC,
   );
   const words = options.words.slice(/^e(?:val)?$/.test(options.words[0] ?? "") ? 1 : 0);
-  if (words.length === 0 || (words.length === 1 && /^[^.].*\.(?:ya?ml|json|conf)$/.test(words[0]!))) words.unshift(".");
+  if (words.length === 0 || (words.length === 1 && /^(?:-|[^.].*\.(?:ya?ml|json|conf))$/.test(words[0]!))) words.unshift(".");
   const formats = [...options.values("o"), ...options.values("p")];
   const isOurs = formats.every((one) => /^(?:y|ya?ml|j|json)$/.test(one)) && !words.slice(1).some((one) => OTHER_FORMAT.test(one));
   if (options.problem !== undefined || !isOurs) return undefined;

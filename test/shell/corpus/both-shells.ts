@@ -24,7 +24,7 @@ const ARCHIVE = /\.(tar|t?gz|bz2|xz|zst)$/;
 const PATH = "/usr/bin:/bin";
 
 /** Programs that not every machine has. */
-const OPTIONAL = ["bc", "bzip2", "column", "envsubst", "file", "flock", "jq", "openssl", "patch", "pgrep", "strings", "xxd", "xz"];
+const OPTIONAL = ["bc", "bzip2", "column", "curl", "envsubst", "file", "flock", "jq", "openssl", "patch", "pgrep", "strings", "wget", "xxd", "xz"];
 
 export const hasBash = spawnSync("bash", ["-c", ":"]).status === 0;
 const absent = OPTIONAL.filter((name) => hasBash && spawnSync("bash", ["-c", `type -P ${name}`], { env: { PATH } }).status !== 0);

@@ -61,9 +61,13 @@ const ctr: ShellCommand = async (io, shell) => {
   try {
     if (desk === undefined) throw new ContainerError("cannot access socket /run/containerd/containerd.sock: no such file or directory");
     if (global.unknown !== undefined) throw new ContainerError(`flag provided but not defined: ${global.unknown}`);
+    if (/^(ns|namespaces?)$/.test(given) && /^(ls|list)$/.test(verb)) {
+      io.stdout.write(new Arguments(rest, LIST).has("quiet") ? `${NAMESPACE}\n` : `NAME   LABELS \n${NAMESPACE}        \n`);
+      return 0;
+    }
     if (object === "tasks" && verb === "exec") return await exec(io, shell, rest);
     if (object === undefined || !/^(ls|list)$/.test(verb))
-      throw new ContainerError(`the lab has ctr containers ls, tasks ls, images ls and tasks exec, not ${given} ${verb}`.trimEnd());
+      throw new ContainerError(`the lab has ctr containers ls, tasks ls, images ls and tasks exec, not ${global.words.slice(0, 2).join(" ") || "more"}`);
     const [head, ...rows] = rowsOf(desk, object);
     const seen = (global.value("namespace") ?? io.env["CONTAINERD_NAMESPACE"]) === NAMESPACE ? rows : [];
     io.stdout.write(new Arguments(rest, LIST).has("quiet") ? seen.map(([name]) => `${name!}\n`).join("") : table([head!, ...seen]));

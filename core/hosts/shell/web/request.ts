@@ -7,8 +7,12 @@ import { checkServerIdentity } from "node:tls";
 import type { AddressBook } from "../../../ground/platform/address-book.ts";
 import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 
+export const CURL_VERSION = "8.14.1";
+
 export interface WebRequest {
   readonly url: URL;
+  /** to connect to: the URL's, unless the user knows better */
+  readonly host: string;
   readonly method: string;
   readonly headers: readonly (readonly [string, string])[];
   readonly body: Buffer | undefined;
@@ -20,6 +24,9 @@ export interface WebRequest {
   readonly insecure: boolean;
   /** 0: as long as it takes */
   readonly timeoutMs: number;
+  /** the same for the connection alone */
+  readonly connectMs: number;
+  readonly onReached: (moment: "connect" | "appconnect") => void;
   readonly signal: AbortSignal;
 }
 
@@ -41,12 +48,15 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
   if (!secure && url.protocol !== "http:") throw new WebError(1, `Protocol "${url.protocol.slice(0, -1)}" not supported or disabled in libcurl`);
   const name = url.hostname.replace(/^\[|\]$/g, "");
   const port = Number(url.port || (secure ? "443" : "80"));
-  const place = book.resolve({ host: name, port });
+  const place = book.resolve({ host: request.host, port });
   // a lab's hosts are loopback addresses; a name that the book does not know leads out of the lab
   if (!/^(127\.\d+\.\d+\.\d+|::1)$/.test(place.host)) throw new WebError(6, `Could not resolve host: ${name}`);
-  const headers: Record<string, string | string[]> = { host: url.host, "user-agent": "curl/8.14.1", accept: "*/*" };
+  const headers: Record<string, string | string[]> = { host: url.host, "user-agent": `curl/${CURL_VERSION}`, accept: "*/*" };
   if (request.body !== undefined) headers["content-length"] = String(request.body.length);
-  for (const [header, value] of request.headers) headers[header.toLowerCase()] = value;
+  for (const [header, value] of request.headers) {
+    if (value === "") delete headers[header.toLowerCase()];
+    else headers[header.toLowerCase()] = value;
+  }
   const options = {
     host: place.host,
     port: place.port,
@@ -71,14 +81,19 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
           }),
         })
       : plainRequest(options);
-    if (request.timeoutMs > 0) {
-      const timer = setTimeout(
-        () => sent.destroy(new WebError(28, `Operation timed out after ${request.timeoutMs} milliseconds with 0 bytes received`)),
-        request.timeoutMs,
-      );
+    let answer: IncomingMessage | undefined;
+    const limit = (ms: number, words: string): (() => void) => {
+      const timer = ms > 0 ? setTimeout(() => (answer ?? sent).destroy(new WebError(28, words)), ms) : undefined;
       sent.once("close", () => clearTimeout(timer));
-    }
-    sent.once("response", resolve);
+      return () => clearTimeout(timer);
+    };
+    limit(request.timeoutMs, `Operation timed out after ${request.timeoutMs} milliseconds with 0 bytes received`);
+    const connected = limit(request.connectMs, `Connection timed out after ${request.connectMs} milliseconds`);
+    sent.once("socket", (socket) => {
+      socket.once("connect", () => request.onReached("connect")).once("secureConnect", () => request.onReached("appconnect"));
+      socket.once(secure ? "secureConnect" : "connect", connected);
+    });
+    sent.once("response", (response) => resolve((answer = response)));
     sent.once("error", (error: NodeJS.ErrnoException) => reject(error instanceof WebError ? error : failure(error, name, port)));
     sent.end(request.body);
   });
