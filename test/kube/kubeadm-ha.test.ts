@@ -57,6 +57,9 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("kubectl get node m2 -o jsonpath='{.spec.taints[*].key}'")).toBe("node-role.kubernetes.io/control-plane");
     await typed("sed -i s/v1.32/v1.33/ /etc/apt/sources.list.d/kubernetes.list; apt-get update", "m5");
     expect(await typed("apt-cache madison kubeadm; apt-mark hold kubeadm; apt-mark showhold", "m5")).toMatch(/kubeadm \| 1\.33\.[^]*\nkubeadm\n/);
+    expect(await typed("dpkg -l 'kube*' | grep kubeadm; apt-cache show kubeadm; ls -d /etc/apt/keyrings", "m5")).toMatch(
+      /^hi {2}kubeadm +1\.32\.[^]*Version: 1\.33\.[^]*keyrings\n$/,
+    );
     expect(await typed("kubectl api-resources -o name")).toMatch(/^apiservices.apiregistration.k8s.io\n[^]*\nruntimeclasses.node.k8s.io\n/);
   });
 

@@ -4,6 +4,7 @@ const WORDS: Readonly<Record<string, string>> = {
   ENOENT: "No such file or directory",
   EACCES: "Permission denied",
   EPERM: "Operation not permitted",
+  EEXIST: "File exists",
   EISDIR: "Is a directory",
   ENOTDIR: "Not a directory",
   ENOSPC: "No space left on device",

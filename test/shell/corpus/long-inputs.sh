@@ -33,3 +33,5 @@ for n in 1 999 1000 1024 20000 1048576; do dd if=/dev/zero of=/dev/null bs=$n co
 mkdir d; echo a > d/a; tar cvf /dev/null d; echo $?
 ### xargs -l
 printf 'a b\nc d\ne\n' | xargs -l echo; printf 'a b\nc d\ne\n' | xargs -l2 echo
+### counts that are none are refused, and huge ones cost nothing
+echo a | xargs -L 0 echo; echo $?; echo a | xargs -n x echo; echo $?; printf 'a b\nc d\n' | uniq -f 99999999999; echo a | du -B 0; echo $?

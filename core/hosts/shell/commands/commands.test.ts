@@ -509,3 +509,16 @@ describe("options", () => {
     expect(new Arguments(["-n"], table).incomplete).toBe("-n");
   });
 });
+
+describe("the lines with which guides begin", () => {
+  it("put the key of Kubernetes' packages in its place, once", async () => {
+    const line = "curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o key.gpg";
+    const ran = await runLines(world, `${line}; cat key.gpg`, line, `${line} --yes; echo $?`, "echo none | gpg --dearmor");
+    expect(ran.out).toBe("Made by this lab: nothing was downloaded.\n0\n");
+    expect(ran.err).toBe("gpg: dearmoring failed: File exists\ngpg: no valid OpenPGP data found.\n");
+  });
+  it("take the host's address from the way out, and the machine's kind from dpkg", async () => {
+    const ran = await runLines(world, "ip route get 1 | awk '{print $7; exit}'", "dpkg --print-architecture");
+    expect(ran.out).toMatch(/^127\.0\.1\.1\n(amd|arm)64\n$/);
+  });
+});

@@ -47,7 +47,7 @@ function blockOf(call: Tool): { readonly bytes: number; readonly title: string }
   if (call.has("m")) return { bytes: 1024 ** 2, title: "1M-blocks" };
   if (given === undefined) return { bytes: 1024, title: call.has("P") ? "1024-blocks" : "1K-blocks" };
   const bytes = bytesOf(given.replace(/^(?=[a-zA-Z])/, "1"));
-  if (bytes === undefined) throw new Refusal(`invalid --block-size argument '${given}'`);
+  if (bytes === undefined || bytes === 0) throw new Refusal(`invalid --block-size argument '${given}'`);
   return { bytes, title: `${given.replace(/^(?=[a-zA-Z])/, "1")}${/^\d+$/.test(given) ? "B" : ""}-blocks` };
 }
 

@@ -33,6 +33,7 @@ class Usage {
     if (least !== undefined && (least.startsWith("-") ? bytes > (bytesOf(least.slice(1)) ?? 0) : bytes < (bytesOf(least) ?? 0))) return;
     const how = call.last("h", "si", "b", "k", "m", "B");
     const block = how === "b" ? 1 : how === "m" ? 1024 ** 2 : how === "B" ? (bytesOf(call.value("B")!.replace(/^(?=[a-zA-Z])/, "1")) ?? 1024) : 1024;
+    if (block === 0) throw new Refusal(`invalid -B argument '${call.value("B")!}'`);
     const unit = how === "B" ? (/^[a-zA-Z]+$/.exec(call.value("B")!)?.[0] ?? "") : "";
     const size = how === "h" ? shortSize(bytes) : how === "si" ? shortSize(bytes, 1000) : `${Math.ceil(bytes / block)}${unit}`;
     call.io.stdout.write(`${size}\t${name}${call.has("0") ? "\0" : "\n"}`);

@@ -164,7 +164,7 @@ async function od(call: Tool): Promise<void> {
   const address = (at: number): string => (radix === "n" ? "" : at.toString({ d: 10, o: 8, x: 16 }[radix]).padStart(radix === "x" ? 6 : 7, "0"));
   const dump = new Dump(call, call.value("j"), call.value("N"));
   const width = call.last("w", "width");
-  const wide = width === undefined ? 16 : Number(call.value(width) ?? 32) || 16;
+  const wide = width === undefined ? 16 : numberOf(call.value(width), 32) || 16;
   // columns of all kinds stand below each other
   const perByte = Math.max(...kinds.map(({ bytes, width }) => (width + 1) / bytes));
   await dump.write(wide, (row, at) => {
@@ -185,10 +185,13 @@ function reverted(text: string, plain: boolean): Buffer {
   return Buffer.from(hex.replace(/[^\da-f]/gi, ""), "hex");
 }
 
+const COLUMNS_MAX = 256;
+
 async function* xxdTexts(call: Tool, file: string): AsyncGenerator<string> {
   const dump = new Dump(call, call.value("s"), call.value("l"), [file]);
   const [plain, bits, forC] = [call.has("p"), call.has("b"), call.has("i") && !call.has("p")];
   const given = Number(call.value("c") ?? (plain ? 30 : bits ? 6 : forC ? 12 : 16));
+  if (!(given >= 0 && (plain || forC || given <= COLUMNS_MAX))) throw new Refusal(`invalid number of columns (max. ${COLUMNS_MAX}).`);
   // -c 0: all in one line
   const wide = given || 16;
   const upper = (text: string): string => (call.has("u") ? text.toUpperCase() : text);

@@ -1,4 +1,4 @@
-/** ping, nc, ss, netstat, ip and getent: hosts as seen from one of them, and who listens where. */
+/** ping, nc, ss, netstat and getent: hosts as seen from one of them, and who listens where. */
 import { connect } from "node:net";
 import type { ProcessRow } from "../world.ts";
 import { Accounts } from "../accounts.ts";
@@ -156,20 +156,6 @@ const netstat: ShellCommand = (io, shell) => {
   return Promise.resolve(0);
 };
 
-const ip: ShellCommand = (io, shell) => {
-  if (!/^a/.test(io.argv.find((word) => !word.startsWith("-")) ?? "")) {
-    io.stderr.write("ip: only `ip addr` is here\n");
-    return Promise.resolve(1);
-  }
-  const { address } = shell.host;
-  io.stdout.write(
-    io.argv.some((word) => /^-br/.test(word))
-      ? `lo               UNKNOWN        127.0.0.1/8\neth0             UP             ${address}/8\n`
-      : `1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 state UNKNOWN\n    inet 127.0.0.1/8 scope host lo\n2: eth0: <BROADCAST,UP,LOWER_UP> mtu 1500 state UP\n    inet ${address}/8 scope global eth0\n`,
-  );
-  return Promise.resolve(0);
-};
-
 const getent: ShellCommand = (io, shell) => {
   const [database, name] = io.argv;
   if (database === "passwd" || database === "group") {
@@ -186,4 +172,4 @@ const getent: ShellCommand = (io, shell) => {
   return Promise.resolve(found.length > 0 ? 0 : 2);
 };
 
-export const commands: Commands = { ping, nc, ss, netstat, ip, getent };
+export const commands: Commands = { ping, nc, ss, netstat, getent };

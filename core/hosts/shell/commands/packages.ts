@@ -1,4 +1,6 @@
-/** apt-get, apt, apt-cache, apt-mark, yum and dnf. Kubernetes' packages and haproxy are installed; of all others a host says whether it has them. */
+/** apt-get, apt, apt-cache, apt-mark, dpkg, yum and dnf. Kubernetes' packages and haproxy are installed; of all others a host says whether it has them. */
+import { matches } from "../language/patterns.ts";
+import { MACHINE } from "./resources.ts";
 import { compareReleases, kubernetesMinor } from "../../../ground/platform/kubernetes-versions.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { archiveOf, KUBERNETES_PACKAGES, Packages, packageVersion } from "../packages.ts";
@@ -17,6 +19,8 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   "kubernetes-client": "kubectl",
   "cri-tools": "crictl",
   iproute2: "ip",
+  gnupg: "gpg",
+  gnupg2: "gpg",
   "net-tools": "netstat",
   "iputils-ping": "ping",
   coreutils: "ls",
@@ -55,6 +59,8 @@ defaults
 \ttimeout server  50000
 `,
 };
+
+const ARCHITECTURE = MACHINE === "aarch64" ? "arm64" : "amd64";
 
 const wordsOf = ({ argv }: ProgramIo): string[] => argv.filter((word) => !word.startsWith("-"));
 
@@ -127,9 +133,11 @@ const aptCache: ShellCommand = async (io, { host }) => {
     if (verb === "madison")
       for (const one of available)
         io.stdout.write(`${name.padStart(10)} | ${packageVersion(one)} | ${archiveOf(kubernetesMinor(one)).slice(0, -1)}  Packages\n`);
+    if (verb === "show")
+      io.stdout.write(available.map((one) => `Package: ${name}\nVersion: ${packageVersion(one)}\nArchitecture: ${ARCHITECTURE}\n\n`).join(""));
     if (verb === "policy") io.stdout.write(`${name}:\n  Installed: ${packageVersion(release)}\n  Candidate: ${packageVersion(available[0] ?? release)}\n`);
   }
-  if (verb === "madison" || verb === "policy") return 0;
+  if (verb === "madison" || verb === "policy" || verb === "show") return 0;
   io.stderr.write(`E: Invalid operation ${verb}\n`);
   return 100;
 };
@@ -150,4 +158,36 @@ const aptMark: ShellCommand = async (io, { host }) => {
   return 0;
 };
 
-export const commands: Commands = { "apt-get": apt, apt, yum: apt, dnf: apt, "apt-cache": aptCache, "apt-mark": aptMark };
+const LIST_HEAD = `Desired=Unknown/Install/Remove/Purge/Hold
+| Status=Not/Inst/Conf-files/Unpacked/halF-conf/Half-inst/trig-aWait/Trig-pend
+|/ Err?=(none)/Reinst-required (Status,Err: uppercase=bad)
+||/ Name           Version      Architecture Description
++++-==============-============-============-=================================
+`;
+
+/** It knows the packages whose versions can change. */
+const dpkg: ShellCommand = async (io, { host }) => {
+  if (io.argv[0] === "--print-architecture") {
+    io.stdout.write(`${ARCHITECTURE}\n`);
+    return 0;
+  }
+  if (io.argv[0] !== "-l" && io.argv[0] !== "--list") {
+    io.stderr.write("dpkg: error: the lab has dpkg -l and dpkg --print-architecture\n");
+    return 2;
+  }
+  const packages = new Packages(host.files);
+  const installed = host.containers === undefined ? [] : KUBERNETES_PACKAGES;
+  const patterns = io.argv.length > 1 ? io.argv.slice(1) : undefined;
+  const rows = installed
+    .filter((name) => patterns?.some((pattern) => matches(name, pattern, false)) ?? true)
+    .map((name) => {
+      const { release, held } = packages.installed(name);
+      return `${held ? "hi" : "ii"}  ${name.padEnd(14)} ${packageVersion(release).padEnd(12)} ${ARCHITECTURE.padEnd(12)} Kubernetes' ${name}\n`;
+    });
+  if (rows.length > 0 || patterns === undefined) io.stdout.write(LIST_HEAD + rows.join(""));
+  const missing = patterns?.filter((pattern) => !installed.some((name) => matches(name, pattern, false))) ?? [];
+  for (const pattern of missing) io.stderr.write(`dpkg-query: no packages found matching ${pattern}\n`);
+  return Number(missing.length > 0);
+};
+
+export const commands: Commands = { dpkg, "apt-get": apt, apt, yum: apt, dnf: apt, "apt-cache": aptCache, "apt-mark": aptMark };

@@ -52,7 +52,12 @@ function matching(call: Tool): ProcessRow[] {
   const [[text], user, file] = [call.words, call.value("u"), call.value("F")];
   const pid = file === undefined ? undefined : pidIn(call, file);
   if (text === undefined && user === undefined && pid === undefined) throw new Refusal("no matching criteria specified");
-  const pattern = new RegExp(call.has("x") ? `^(?:${text})$` : (text ?? ""), call.has("i") ? "i" : "");
+  let pattern: RegExp;
+  try {
+    pattern = new RegExp(call.has("x") ? `^(?:${text})$` : (text ?? ""), call.has("i") ? "i" : "");
+  } catch {
+    throw new Refusal("regex error: Invalid regular expression");
+  }
   const rows = candidates(call.shell)
     .filter((row) => pid === undefined || row.pid === pid)
     .filter((row) => pattern.test(call.has("f") ? row.command : programName(row)) && (user === undefined || row.user === call.accounts.user(user)?.name))

@@ -23,7 +23,7 @@ const free: ShellCommand = (io) => {
 
 export const RELEASE = "6.1.0-lab";
 
-const MACHINE = { x64: "x86_64", arm64: "aarch64" }[arch() as string] ?? arch();
+export const MACHINE = { x64: "x86_64", arm64: "aarch64" }[arch() as string] ?? arch();
 const UNAME = "a,all s,kernel-name n,nodename r,kernel-release v,kernel-version m,machine p,processor i,hardware-platform o,operating-system";
 
 function uname(call: Tool): void {

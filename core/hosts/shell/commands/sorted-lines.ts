@@ -27,7 +27,7 @@ async function uniq(call: Tool): Promise<void> {
   const width = call.has("w") ? countOf(call, "w", "bytes to compare") : undefined;
   const key = (line: string): string => {
     let at = 0;
-    for (let field = 0; field < fields; field++) at += /^[ \t]*[^ \t]*/.exec(line.slice(at))![0].length;
+    for (let field = 0; field < fields && at < line.length; field++) at += /^[ \t]*[^ \t]*/.exec(line.slice(at))![0].length;
     const part = line.slice(at + chars).slice(0, width);
     return call.has("i") ? part.toLowerCase() : part;
   };

@@ -10,6 +10,9 @@ import { unlinkSync } from "../../../ground/platform/rights/fs.ts";
 const SPEC =
   "a,suffix-length: additional-suffix: b,bytes: C,line-bytes: d,numeric-suffixes:: x,hex-suffixes:: e,elide-empty-files l,lines: n,number: t,separator: verbose";
 
+const NAME_MAX = 255;
+const PARTS_MAX = 100_000;
+
 /** aa, ab, ..., zz; or digits */
 function suffixOf(at: number, length: number, digits: string): string {
   let [text, left] = ["", at];
@@ -49,7 +52,7 @@ function partsOf(call: Tool, data: string): string[] {
   }
   const [, kind, digits] = /^(?:([lr])\/)?(\d+)$/.exec(value!) ?? [];
   const count = Number(digits);
-  if (!(count > 0)) throw new Refusal(`invalid number of chunks: ‘${value!}’`);
+  if (!(count > 0 && count <= PARTS_MAX)) throw new Refusal(`invalid number of chunks: ‘${value!}’`);
   if (kind === "r") return Array.from({ length: count }, (_, at) => lines.filter((_line, index) => index % count === at).join(""));
   const size = Math.max(1, Math.floor(data.length / count));
   const parts = Array.from({ length: count }, (_, at) => (kind === "l" ? "" : data.slice(at * size, at === count - 1 ? data.length : (at + 1) * size)));
@@ -76,12 +79,14 @@ async function split(call: Tool): Promise<void> {
   const first = Number(call.value(numbered ?? "") ?? 0);
   const given = call.value("a");
   let length = Number(given ?? 2);
+  if (!(length >= 0 && length <= NAME_MAX)) throw new Refusal(`invalid suffix length: ‘${given!}’`);
   // without a length, more names are longer ones
   if (given === undefined && numbered !== undefined) while (digits.length ** length < parts.length + first) length++;
   for (const [at, part] of parts.entries()) {
     const name = `${call.words[1] ?? "x"}${suffixOf(first + at, length, digits)}${call.value("additional-suffix") ?? ""}`;
     if (call.has("verbose")) call.io.stdout.write(`creating file ${quoted(name)}\n`);
     writeMade(call.io, name, Buffer.from(part, "latin1"));
+    await call.io.job?.heed();
   }
 }
 

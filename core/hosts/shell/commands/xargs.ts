@@ -25,6 +25,13 @@ const SPEC = "+n,max-args: L,max-lines: P,max-procs: I: i:: replace:: d,delimite
 function read(argv: readonly string[]): Options | string {
   const options = new Arguments(argv, SPEC);
   if (options.problem !== undefined) return options.misuse("xargs")!;
+  for (const letter of ["n", "L", "l"]) {
+    const count = options.value(letter) ?? "1";
+    if (!/^\d+$/.test(count) || Number(count) < 1) {
+      const problem = /^-?\d+$/.test(count) ? `value ${count} for -${letter} option should be >= 1` : `invalid number "${count}" for -${letter} option`;
+      return `xargs: ${problem}\nTry 'xargs --help' for more information.\n`;
+    }
+  }
   const { words } = options;
   const place = options.last("I", "i", "replace");
   const given = options.value("d");

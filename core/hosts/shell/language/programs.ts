@@ -113,8 +113,8 @@ export class Programs {
       return ending(code);
     } catch (error) {
       if (process.signal.aborted) return ending(1);
-      const { path, message = String(error) } = error as Partial<NodeJS.ErrnoException>;
-      stderr.write(`${argv[0]}: ${path === undefined ? message : `${files.shown(path)}: ${fileError(error)}`}\n`);
+      const { path } = error as Partial<NodeJS.ErrnoException>;
+      stderr.write(`${argv[0]}: ${path === undefined ? "" : `${files.shown(path)}: `}${error instanceof Error ? fileError(error) : String(error)}\n`);
       return 1;
     }
   }

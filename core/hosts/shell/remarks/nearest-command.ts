@@ -9,7 +9,7 @@ const SAME_WORK: Readonly<Record<string, string>> = {
   telnet: "curl, or nc -vz HOST PORT",
   nmap: "nc -vz HOST PORT",
   ifconfig: "ip addr",
-  route: "ip addr",
+  route: "ip route",
   arp: "ip addr",
   traceroute: "ping",
   tracepath: "ping",

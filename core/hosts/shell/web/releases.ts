@@ -19,8 +19,13 @@ const KUBERNETES = /^https:\/\/dl\.k8s\.io\/(?:release\/)?v[\d.]+\/bin\/linux\/\
 /** So do cfssl's, under two addresses that guides name. */
 const CFSSL = /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\/v[\d.]+|pkg\.cfssl\.org\/R[\d.]+)\/(cfssl|cfssljson|cfssl-certinfo)_[\w.-]+$/;
 
+/** Nothing is signed by it: a lab's packages come from nowhere. */
+const PACKAGE_KEY = /^https:\/\/pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/;
+const NO_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n${btoa("Made by this lab: nothing was downloaded.\n")}\n-----END PGP PUBLIC KEY BLOCK-----\n`;
+
 /** The archive or the program behind an address; undefined where it is no release that the lab has. */
 export async function releaseAt(url: string): Promise<Buffer | undefined> {
+  if (PACKAGE_KEY.test(url)) return Buffer.from(NO_KEY);
   const network = podNetworkAt(url);
   if (network !== undefined) return Buffer.from(network);
   const alone = (KUBERNETES.exec(url) ?? CFSSL.exec(url))?.[1];
