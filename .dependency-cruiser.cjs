@@ -198,7 +198,7 @@ const directions = Object.entries(may).map(([folder, targets]) => ({
   name: `core/${folder} imports only what stands below it`,
   severity: "error",
   from: { path: inFolder(folder), pathNot: tests },
-  to: { path: "^(core|electron|renderer|test|tools)/", pathNot: [folder, ...targets].map(inFolder) },
+  to: { path: "^(core|electron|renderer|test|tools)/", pathNot: ["node_modules/@types/", ...[folder, ...targets].map(inFolder)] },
 }));
 
 module.exports = {

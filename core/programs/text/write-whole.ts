@@ -2,7 +2,7 @@
 import { fstatSync, writeSync } from "node:fs";
 
 /** As large as etcd suggests that a database gets. `yes > file` ends here, and not where the user's disk does. */
-export const FILE_BYTES_MAX = 8 * 1024 ** 3;
+const FILE_BYTES_MAX = 8 * 1024 ** 3;
 /** Sizes are looked at once in so many bytes. */
 const LOOK_BYTES = 4 * 1024 ** 2;
 let unseen = 0;
