@@ -26,7 +26,7 @@ const answer: RequestListener = (request, response) => {
     if (what === "second") return tries.set(word, (tries.get(word) ?? 0) + 1).get(word) === 1 ? send(503, "not yet\n") : send(200, "now\n");
     // a watch
     response.write("first\n");
-    if (word === "ends") setTimeout(() => response.end("second\n"), 2500);
+    if (word === "ends") setTimeout(() => response.end("second\n"), 5500);
   });
 };
 
@@ -43,7 +43,7 @@ const SCRIPTS: Readonly<Record<string, string>> = {
   "--write-out": `curl -so /dev/null -d ab -w '%{http_code}\\t%{content_type} %{size_download} %{size_upload} %{remote_ip} %{url_effective} 100%%\\n' $U/status/200
     curl -so /dev/null -w '%{time_connect} %{time_starttransfer} %{time_total}\\n' $U/echo | awk '{ print ($1 > 0 && $1 <= $2 && $2 <= $3) }'`,
   "--retry": `curl -fs --retry 2 $U/second/a$$$RANDOM; curl -s --retry 1 -o f $U/second/b$$$RANDOM; curl -fs --retry 3 $U/status/404; echo $?`,
-  "limits of time": `curl -sN --connect-timeout 2 $U/watch/ends; echo $?; curl -sN -m 2 -o f $U/watch; echo $?`,
+  "limits of time": `curl -sN --connect-timeout 5 $U/watch/ends; echo $?; curl -sN -m 1 -o /dev/null $U/watch; echo $?`,
   "--resolve, and what changes nothing here": `curl -s --resolve "etcd.example:\${U##*:}:127.0.0.1" "http://etcd.example:\${U##*:}/told/host"
     curl -gs4 --noproxy '*' --proto =http --tlsv1.2 --no-progress-meter --url $U/status/200`,
   wget: `wget -qO- $U/status/200; wget -qP d/e $U/status/200; wget -qO- $U/status/503; echo $?; wget -q --spider $U/status/200; echo $?

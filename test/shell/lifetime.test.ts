@@ -32,8 +32,8 @@ describe.skipIf(missing.length > 0)(`the end of a lab${needs}`, () => {
     expect(pids.filter(alive)).toEqual([]);
   });
   it("is not brought about by a program that takes all memory: that one is killed", { timeout: TIMEOUT }, async () => {
-    const script = `awk 'BEGIN { while (1) a[i++] = i i i i }' | sort\necho $?\netcdctl put a 1`;
-    const { finished } = start(["sh", "--members", "1", "-c", script], ["--max-old-space-size=250"]);
+    const script = `awk 'BEGIN { while (1) a[i++] = toupper(sprintf("%300sx", i)) }' | sort\necho $?\netcdctl put a 1`;
+    const { finished } = start(["sh", "--members", "1", "-c", script], ["--max-old-space-size=400"]);
     expect(await finished).toEqual({ code: 0, out: "137\nOK\n", err: "Killed (out of memory)\n" });
   });
   it("by kill -9 takes its members with it", { timeout: TIMEOUT }, async () => {

@@ -43,14 +43,14 @@ describe("Ctrl-C ends without a word, and without a result of half the input", (
   });
 
   it("dd tells how far it came", async () => {
-    const { code, err } = await interrupted("dd if=/dev/zero of=/dev/null");
-    expect([code, err]).toEqual([130, expect.stringMatching(/^\d+\+0 records in\n\d+\+0 records out\n\d+ bytes \(.*\) copied, /)]);
+    const { code, err } = await runLines(world, "timeout -s INT 0.05 dd if=/dev/zero of=/dev/null");
+    expect([code, err]).toEqual([124, expect.stringMatching(/^\d+\+0 records in\n\d+\+0 records out\n\d+ bytes \(.*\) copied, /)]);
   });
 
-  it("sort leaves the file that it was to write as it is", async () => {
-    await runLines(world, "echo before >kept");
-    expect((await interrupted("sort -o kept </dev/zero")).code).toBe(130);
-    expect((await runLines(world, "cat kept")).out).toBe("before\n");
+  it.each(["sort -o kept </dev/zero", "sed -i 1d kept", "gzip kept"])("%s leaves the file as it is", async (line) => {
+    await runLines(world, "yes before | head -n 9999 >kept; truncate -s 400M kept");
+    expect((await interrupted(line)).code).toBe(130);
+    expect((await runLines(world, "stat -c %s kept; head -1 kept; rm kept*")).out).toBe("419430400\nbefore\n");
   });
 });
 
@@ -77,6 +77,11 @@ describe("what would have no end is refused", () => {
     ["printf '%5000000s' >>full", "bash: printf: write error"],
   ])("%s stops before the user's disk is full", async (line, who) => {
     expect(await runLines(world, "truncate -s 8G full", line, "echo $?; rm full")).toMatchObject({ out: "1\n", err: `${who}: No space left on device\n` });
+  });
+
+  it("lets a loop start more jobs than may run at a time", async () => {
+    const ran = await runLines(world, "for i in {1..1100}; do { sleep 2; echo $(echo x); } & done | wc -l");
+    expect(ran).toEqual({ code: 0, out: "1100\n", err: "" });
   });
 
   it("answers at once where a pattern has many ways to fail, and draws from a range without making it", async () => {

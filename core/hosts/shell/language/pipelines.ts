@@ -25,11 +25,12 @@ export async function list(run: Evaluator, node: PipelineNode | AndOr, typed: bo
 
 export async function background(run: Evaluator, statement: Statement, typed: boolean): Promise<void> {
   const { shell } = run;
-  try {
-    run.processes.mustHaveRoom();
-  } catch (error) {
-    run.fail(error);
-  }
+  const waiting = run.processes.roomForJob(shell.process.signal);
+  if (waiting !== undefined)
+    await waiting.then(
+      () => turn(run),
+      (error: unknown) => run.fail(error),
+    );
   const process = run.processes.make();
   const child = run.fork(process, typed ? run.reader : undefined);
   process.inBackground = shell.interactive;

@@ -1,4 +1,5 @@
 /** What runs on a host's shells: every job, subshell and program has a number by which it is ended and waited for. */
+import { pause } from "../../../ground/platform/pause.ts";
 import { asUser, currentUser, ROOT } from "../../../ground/platform/rights/user.ts";
 import { othersTurn } from "../../../ground/platform/turns.ts";
 import type { ShellHost } from "../world.ts";
@@ -17,8 +18,12 @@ const REST_MS = 300;
 const RESTS_MAX = 2;
 const REST_BYTES = 1024 * 1024;
 
-/** Shells, subshells and jobs of one login at a time. */
-const SHELLS_MAX = 1024;
+/** Shells, subshells and jobs of one login at a time. A new job waits at fewer, so that those that run have room for their pipes. */
+const SHELLS_MAX = 1536;
+const JOBS_MAX = 1024;
+/** As long as bash tries again. */
+const FORK_WAIT_MS = 15_000;
+const LOOK_MS = 100;
 
 /** A function cannot be frozen: a stopped one is held where it next reads, writes, starts a command or ends. */
 export class Process {
@@ -216,8 +221,17 @@ export class Processes {
   }
 
   /** Before another shell begins: a script that calls itself ends here. @throws ShellError */
-  mustHaveRoom(): void {
-    if (this.shells >= SHELLS_MAX) throw new ShellError("fork: Resource temporarily unavailable", 254, "shell");
+  mustHaveRoom(most = SHELLS_MAX): void {
+    if (this.shells >= most) throw new ShellError("fork: Resource temporarily unavailable", 254, "shell");
+  }
+
+  /** A loop that starts thousands of jobs goes as fast as they end. @returns undefined where there is room; rejects as `mustHaveRoom` throws */
+  roomForJob(signal: AbortSignal): Promise<void> | undefined {
+    if (this.shells < JOBS_MAX) return undefined;
+    return (async () => {
+      for (let waited = 0; this.shells >= JOBS_MAX && waited < FORK_WAIT_MS && !signal.aborted; waited += LOOK_MS) await pause(LOOK_MS, signal);
+      if (!signal.aborted) this.mustHaveRoom(JOBS_MAX);
+    })();
   }
 
   make(): Process {
