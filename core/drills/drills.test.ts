@@ -168,8 +168,8 @@ describe("the ledger", () => {
       [Ledger.keyOf(1), Ledger.valueOf(1)],
       [Ledger.keyOf(4), "something else"],
     ]);
-    expect(ledger.lost(present).map((write) => write.number)).toEqual([2, 4]);
-    expect(ledger.lost(present, 0, 150).map((write) => write.number)).toEqual([2]);
+    expect(Ledger.lost(ledger.acknowledged(), present).map((write) => write.number)).toEqual([2, 4]);
+    expect(Ledger.lost(ledger.acknowledged(0, 150), present).map((write) => write.number)).toEqual([2]);
   });
   it("measures time without service from the last acknowledgement to the next one", () => {
     const ledger = ledgerOf("aaxxaaxa");
@@ -436,6 +436,15 @@ describe("checks", () => {
     expect(await verdict("writes: {}", { ledger, range })).toEqual({ passed: false, reason: "1 of 3 acknowledged writes are lost: /ledger/000003" });
     expect(await verdict("writes: {lost-at-most: 1}", { ledger, range })).toMatchObject({ passed: true });
   });
+  it("do not miss a write that was acknowledged while they read", async () => {
+    const ledger = new Ledger();
+    const range = () => {
+      ledger.add(ledgerOf("a").writes[0]!);
+      return Promise.resolve({ kvs: [], revision: 1 });
+    };
+    expect(await verdict("writes: {}", { ledger, range })).toMatchObject({ passed: true });
+    expect(await verdict("writes: {}", { ledger, range })).toEqual({ passed: false, reason: "1 of 1 acknowledged writes are lost: /ledger/000001" });
+  });
   it("see versions, and a downgrade that goes on", async () => {
     const mixed = { status: (host: string) => Promise.resolve({ ...status, version: host === "m1" ? "3.5.21" : "3.6.14", storage: "", downgrading: true }) };
     expect(await verdict("version: {hosts: all, server: '^3[.]6'}", mixed)).toEqual({
@@ -471,6 +480,17 @@ describe("checks", () => {
     expect(await verdict("backups: {host: m1, folder: /b, at-least: 1, spoiled: 1}", { folder, snapshot })).toMatchObject({ passed: true });
     expect(await verdict("backups: {host: m1, folder: /b, newest-within: 50ms, spoiled: 1}", { folder, snapshot })).toMatchObject({ passed: false });
     expect(await verdict("backups: {host: m1, folder: /b}", {})).toEqual({ passed: false, reason: "m1 has no folder /b" });
+  });
+  it("do not call a backup damaged that was rotated away while they looked", async () => {
+    let names = ["a.db", "b.db"];
+    const folder = () => names.map((name) => ({ name, changedAt: 900 }));
+    const snapshot = (_host: string, path: string) => {
+      names = ["b.db"];
+      return path.endsWith("a.db")
+        ? Promise.reject(new Error("no such file"))
+        : Promise.resolve({ hash: 1, revision: 2, totalKey: 3, totalSize: 4, version: "" });
+    };
+    expect(await verdict("backups: {host: m1, folder: /b, at-least: 1}", { folder, snapshot })).toMatchObject({ passed: true });
   });
   it("count chaos day's faults, and the time", async () => {
     const drill = {

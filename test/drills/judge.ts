@@ -25,6 +25,10 @@ function runDrill(name: string, seed: number, solution: string): Promise<{ repor
   );
 }
 
+/** What happened, for a failure that does not come again. */
+const story = ({ timeline, startedAt }: Report): string =>
+  timeline.map(({ at, host, text }) => `${((at - startedAt) / 1000).toFixed(1)} s ${host} ${text}`).join("\n");
+
 export interface Judgement {
   readonly problems: readonly string[];
   readonly report: Report | undefined;
@@ -39,7 +43,7 @@ export async function judge(name: string, seed: number, solutionName: string): P
   const seen = report.checks.map((check) => `${check.passed ? "[x]" : "[ ]"} ${check.id}: ${check.reason}`).join("\n");
   if (report.atHandover.every((check) => check.passed)) problems.push("the set-up alone passes");
   if (solutionName === "reference") {
-    if (!report.passed || code !== 0) problems.push(`the reference does not pass (exit ${code}):\n${seen}`);
+    if (!report.passed || code !== 0) problems.push(`the reference does not pass (exit ${code}):\n${seen}\n${story(report)}`);
     for (const danger of report.dangers) if (danger.counts) problems.push(`the reference does something dangerous: ${danger.text}`);
   } else {
     if (report.passed || code !== 1) problems.push(`it passes (exit ${code})`);

@@ -450,7 +450,7 @@ export class DrillRun {
       allow: drill.allow,
       wrongReports: this.day?.wrongReports ?? 0,
     });
-    const lost = present === undefined ? [] : ledger.lost(present);
+    const lost = present === undefined ? [] : Ledger.lost(ledger.acknowledged(), present);
     const outages = ledger.outages(this.handover.at);
     const clusters: Record<string, number> = {};
     for (const write of ledger.acknowledged()) clusters[write.cluster] = (clusters[write.cluster] ?? 0) + 1;

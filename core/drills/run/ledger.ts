@@ -66,9 +66,9 @@ export class Ledger {
     return this.list.filter((write) => write.acknowledged && write.endedAt >= from && write.endedAt <= to);
   }
 
-  /** Acknowledged writes that are not among `present` with their own value. */
-  lost(present: ReadonlyMap<string, string>, from = 0, to = Number.POSITIVE_INFINITY): Write[] {
-    return this.acknowledged(from, to).filter((write) => present.get(write.key) !== Ledger.valueOf(write.number));
+  /** @param due acknowledged before `present` was asked for: a read owes nothing to a write that was acknowledged while it ran */
+  static lost(due: readonly Write[], present: ReadonlyMap<string, string>): Write[] {
+    return due.filter((write) => present.get(write.key) !== Ledger.valueOf(write.number));
   }
 
   /** Outages that reach into the time from `since`, each cut off there. */

@@ -17,7 +17,8 @@ const evaluate: Evaluate = async (args, eyes) => {
       await eyes.snapshot(host, `${folder}/${entry.name}`);
       whole.push(entry);
     } catch {
-      broken.push(entry.name);
+      // the learner's job may have rotated it away meanwhile
+      if (eyes.folder(host, folder)?.some(({ name }) => name === entry.name) === true) broken.push(entry.name);
     }
   }
   const newest = Math.max(0, ...whole.map((one) => one.changedAt));

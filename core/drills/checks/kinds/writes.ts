@@ -1,3 +1,4 @@
+import { Ledger } from "../../run/ledger.ts";
 import type { CheckKind } from "../kind.ts";
 import { ledgerKeys } from "../looks.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
@@ -6,8 +7,9 @@ const evaluate: Evaluate = async (args, eyes) => {
   const { ledger } = eyes;
   const from = args.has("after") ? (ledger.marks.get(args.text("after"))?.at ?? 0) : 0;
   const to = args.has("before") ? (ledger.marks.get(args.text("before"))?.at ?? 0) : Number.POSITIVE_INFINITY;
-  const acknowledged = ledger.acknowledged(from, to).length;
-  const lost = ledger.lost(await ledgerKeys(eyes), from, to);
+  const due = ledger.acknowledged(from, to);
+  const acknowledged = due.length;
+  const lost = Ledger.lost(due, await ledgerKeys(eyes));
   const which = args.has("before") ? ` before the ${args.text("before")}` : args.has("after") ? ` since the ${args.text("after")}` : "";
   const allowed = args.has("lost-at-most") ? args.number("lost-at-most") : 0;
   if (lost.length > allowed)
