@@ -2,8 +2,8 @@
  * A certificate authority small enough for a lab, written with node:crypto alone (RFC 5280). What it issues is accepted by Go's
  * crypto/x509 and by OpenSSL.
  */
-import { createHash, createPrivateKey, generateKeyPair, generateKeyPairSync, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
-import { promisify } from "node:util";
+import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
+import { rsaKey } from "./rsa-key.ts";
 import { partsOf, subjectKeyIdOf } from "./certificate-parts.ts";
 import {
   EXTENSION,
@@ -53,8 +53,8 @@ export function newPrivateKey(): PrivateKey {
 }
 
 export async function newRsaKey(bits: number): Promise<PrivateKey> {
-  const { publicKey, privateKey } = await promisify(generateKeyPair)("rsa", { modulusLength: bits });
-  return { key: privateKey, publicKey, pem: privateKey.export({ type: "pkcs1", format: "pem" }).toString() };
+  const key = await rsaKey(bits);
+  return { key, publicKey: createPublicKey(key), pem: key.export({ type: "pkcs1", format: "pem" }).toString() };
 }
 
 /** From a day before `now`, because clocks differ, for so many days. */

@@ -17,6 +17,7 @@ class HandshakeError extends Error {
 export class TlsDialer {
   private readonly authorities: readonly string[] | undefined;
   private readonly secrets = new TrafficSecrets("CLIENT_HANDSHAKE_TRAFFIC_SECRET");
+  private pair: KeyPair | undefined;
   /** of the last handshake; good for the next one while the files say the same */
   private last: { readonly pair: KeyPair | undefined; readonly context: SecureContext } | undefined;
 
@@ -33,13 +34,13 @@ export class TlsDialer {
     if (!isEmpty(info)) {
       if (info.certFile === "" || info.keyFile === "")
         throw new TlsError(`KeyFile and CertFile must both be present[key: ${info.keyFile}, cert: ${info.certFile}]`);
-      readPair(info.certFile, info.keyFile, read);
+      this.pair = readPair(info.certFile, info.keyFile, read);
       if ((info.clientKeyFile === "") !== (info.clientCertFile === "")) {
         throw new TlsError(`ClientKeyFile and ClientCertFile must both be present or both absent: key: ${info.clientKeyFile}, cert: ${info.clientCertFile}]`);
       }
     }
     this.authorities = info.trustedCaFile === "" ? undefined : readAuthorities(info.trustedCaFile, read);
-    this.pair();
+    this.reload();
   }
 
   /**
@@ -92,9 +93,9 @@ export class TlsDialer {
   }
 
   private context(): SecureContext {
-    const pair = this.pair();
-    const { last } = this;
-    if (last !== undefined && (pair === undefined || (last.pair?.cert.equals(pair.cert) === true && last.pair.key.equals(pair.key)))) return last.context;
+    this.reload();
+    const { pair, last } = this;
+    if (last !== undefined && last.pair === pair) return last.context;
     const ca = [...(this.authorities ?? systemAuthorities())];
     const context = withOwnAuthorities(() => createSecureContext({ ...contextOptions(this.info), ...pair, ca }));
     this.last = { pair, context };
@@ -102,10 +103,11 @@ export class TlsDialer {
   }
 
   /** Read for each handshake: a renewed certificate counts at once. */
-  private pair(): KeyPair | undefined {
+  private reload(): void {
     const { info } = this;
-    if (isEmpty(info)) return undefined;
-    return info.clientCertFile === "" ? readPair(info.certFile, info.keyFile, this.read) : readPair(info.clientCertFile, info.clientKeyFile, this.read);
+    if (isEmpty(info)) return;
+    const [cert, key] = info.clientCertFile === "" ? [info.certFile, info.keyFile] : [info.clientCertFile, info.clientKeyFile];
+    this.pair = readPair(cert, key, this.read, this.pair);
   }
 
   private problem(socket: TLSSocket, name: string): string | undefined {

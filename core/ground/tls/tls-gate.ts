@@ -150,9 +150,9 @@ export class TlsGate {
 
   private reload(): void {
     const { info } = this.options;
-    const fresh = { cert: readTlsFile(info.certFile), key: readTlsFile(info.keyFile) };
-    if (fresh.cert.equals(this.pair.cert) && fresh.key.equals(this.pair.key)) return;
-    this.pair = readPair(info.certFile, info.keyFile, (name) => (name === info.certFile ? fresh.cert : fresh.key));
+    const pair = readPair(info.certFile, info.keyFile, readTlsFile, this.pair);
+    if (pair === this.pair) return;
+    this.pair = pair;
     withOwnAuthorities(() => this.server.setSecureContext(this.context()));
   }
 

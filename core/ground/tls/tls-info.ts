@@ -92,9 +92,14 @@ export interface KeyPair {
   readonly key: Buffer;
 }
 
-/** Reads and checks a certificate with its key, as Go's tls.X509KeyPair does. @throws TlsError */
-export function readPair(certFile: string, keyFile: string, read: (name: string) => Buffer = readTlsFile): KeyPair {
+/**
+ * Reads and checks a certificate with its key, as Go's tls.X509KeyPair does.
+ * @param known is the answer while the files say the same: the check takes as long as a handshake
+ * @throws TlsError
+ */
+export function readPair(certFile: string, keyFile: string, read: (name: string) => Buffer = readTlsFile, known?: KeyPair): KeyPair {
   const pair = { cert: read(certFile), key: read(keyFile) };
+  if (known?.cert.equals(pair.cert) === true && known.key.equals(pair.key)) return known;
   checkPair(pair);
   return pair;
 }

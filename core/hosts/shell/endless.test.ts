@@ -43,8 +43,8 @@ describe("Ctrl-C ends without a word, and without a result of half the input", (
   });
 
   it("dd tells how far it came", async () => {
-    const { code, err } = await runLines(world, "timeout -s INT 0.05 dd if=/dev/zero of=/dev/null");
-    expect([code, err]).toEqual([124, expect.stringMatching(/^\d+\+0 records in\n\d+\+0 records out\n\d+ bytes \(.*\) copied, /)]);
+    const { code, err } = await interrupted("dd if=/dev/zero of=/dev/null");
+    expect([code, err]).toEqual([130, expect.stringMatching(/^\d+\+0 records in\n\d+\+0 records out\n\d+ bytes \(.*\) copied, /)]);
   });
 
   it.each(["sort -o kept </dev/zero", "sed -i 1d kept", "gzip kept"])("%s leaves the file as it is", async (line) => {

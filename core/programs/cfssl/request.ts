@@ -2,6 +2,7 @@
 import { type KeyObject, createPublicKey, generateKeyPair } from "node:crypto";
 import { isIP } from "node:net";
 import { promisify } from "node:util";
+import { rsaKey } from "../../ground/tls/rsa-key.ts";
 import { der } from "../../ground/tls/der.ts";
 import { type NamePart, attributeType, derName } from "../../ground/tls/distinguished-name.ts";
 import { type Extension, alternativeNames } from "../../ground/tls/extensions.ts";
@@ -59,7 +60,7 @@ async function newKey(algo: string, size: number): Promise<KeyObject> {
   if (algo === "rsa") {
     if (size < 2048) throw refuse("RSA key is too weak");
     if (size > 8192) throw refuse("RSA key size too large");
-    return (await generate("rsa", { modulusLength: size })).privateKey;
+    return rsaKey(size);
   }
   if (algo !== "ecdsa") throw refuse("invalid algorithm");
   const namedCurve = CURVES[size];

@@ -1,11 +1,12 @@
 /** openssl genrsa, genpkey and ecparam: new private keys. */
 import { type KeyObject, createPublicKey } from "node:crypto";
+import { rsaKey } from "../../ground/tls/rsa-key.ts";
 import { der, readDer } from "../../ground/tls/der.ts";
 import { pem } from "../../ground/tls/self-signed.ts";
 import type { ProgramIo } from "../program.ts";
 import { writeOutput, writePrivate } from "./files.ts";
 import { CIPHERS, OpensslError, readOpenssl } from "./options.ts";
-import { cipherOf, makeEc, makeKey, makeRsa, privateKeyText } from "./private-keys.ts";
+import { cipherOf, makeEc, makeKey, privateKeyText } from "./private-keys.ts";
 
 export async function genrsa(io: ProgramIo, argv: readonly string[]): Promise<number> {
   const options = readOpenssl("genrsa", argv, "out passout", `traditional F4 f4 verbose ${CIPHERS}`);
@@ -13,7 +14,7 @@ export async function genrsa(io: ProgramIo, argv: readonly string[]): Promise<nu
   if (more.length > 0) throw new OpensslError("Extra arguments given.\ngenrsa: Use -help for summary.");
   if (!/^\d+$/.test(bits)) throw new OpensslError(`genrsa: Can't parse "${bits}" as a number`);
   if (Number(bits) < 512) throw new OpensslError("genrsa: Error generating RSA key: 512 bits are the least");
-  const key = await makeRsa(Number(bits));
+  const key = await rsaKey(Number(bits));
   const text = await privateKeyText(io, key, options.has("traditional") ? "traditional" : "pkcs8", cipherOf(options), options.value("passout"));
   writePrivate(io, "genrsa", options.value("out"), text);
   return 0;

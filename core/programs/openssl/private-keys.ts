@@ -1,15 +1,14 @@
 /** Private keys of openssl's commands: made, read and written. */
 import { type KeyObject, createPrivateKey, createPublicKey, generateKeyPair } from "node:crypto";
 import { promisify } from "node:util";
+import { rsaKey } from "../../ground/tls/rsa-key.ts";
 import type { ProgramIo } from "../program.ts";
 import { loadText } from "./files.ts";
 import { CIPHERS, OpensslError, type OpensslOptions } from "./options.ts";
 import { lockingPhrase, openingPhrase } from "./pass-phrase.ts";
 
-/** In the background: a large key takes seconds, in which a lab goes on. */
 const generate = promisify(generateKeyPair);
 
-export const makeRsa = async (bits: number): Promise<KeyObject> => (await generate("rsa", { modulusLength: bits })).privateKey;
 const makeEd25519 = async (): Promise<KeyObject> => (await generate("ed25519")).privateKey;
 /** @throws where there is no such curve */
 export const makeEc = async (curve: string): Promise<KeyObject> => (await generate("ec", { namedCurve: curve })).privateKey;
@@ -19,7 +18,7 @@ export async function makeKey(kind: string, options: readonly string[]): Promise
   const given = new Map(options.map((option) => [option.split(":")[0]!, option.slice(option.indexOf(":") + 1)]));
   switch (kind.toLowerCase()) {
     case "rsa":
-      return makeRsa(Number(given.get("rsa_keygen_bits") ?? 2048));
+      return rsaKey(Number(given.get("rsa_keygen_bits") ?? 2048));
     case "ec":
       return given.has("ec_paramgen_curve") ? makeEc(given.get("ec_paramgen_curve")!) : undefined;
     case "ed25519":

@@ -1,0 +1,39 @@
+/**
+ * A new RSA key. From 2048 bits on OpenSSL 3 makes one by the rules of FIPS 186-4, which takes three times as long as finding two primes
+ * (420 ms and 130 on a slow machine), and a kubeadm lab needs dozens. So OpenSSL finds the primes, and the rest is RFC 8017, 3.2.
+ */
+import { createPrivateKey, generateKeyPair, generatePrime, type KeyObject } from "node:crypto";
+import { promisify } from "node:util";
+
+const E = 65_537n;
+const SLOW_FROM_BITS = 2048;
+
+/** In the background: a large key takes seconds, in which a lab goes on. @throws where OpenSSL refuses the size */
+export async function rsaKey(bits: number): Promise<KeyObject> {
+  if (!(bits >= SLOW_FROM_BITS && bits % 2 === 0)) return (await promisify(generateKeyPair)("rsa", { modulusLength: bits })).privateKey;
+  const [p, q] = await Promise.all([factor(bits / 2), factor(bits / 2)]);
+  const d = inverse(E, (p - 1n) * (q - 1n));
+  const numbers = { n: p * q, e: E, d, p, q, dp: d % (p - 1n), dq: d % (q - 1n), qi: inverse(q, p) };
+  const key = Object.fromEntries(Object.entries(numbers).map(([name, value]) => [name, base64url(value)]));
+  return createPrivateKey({ format: "jwk", key: { kty: "RSA", ...key } });
+}
+
+/** Its two highest bits are set, so that the product of two has all of its own. */
+async function factor(bits: number): Promise<bigint> {
+  for (;;) {
+    const prime = await new Promise<bigint>((resolve, reject) => generatePrime(bits, { bigint: true }, (error, found) => (error ? reject(error) : resolve(found))));
+    if (prime % E !== 1n && prime >> BigInt(bits - 2) === 3n) return prime;
+  }
+}
+
+/** By Euclid. */
+function inverse(value: bigint, modulus: bigint): bigint {
+  let [rest, nextRest, times, nextTimes] = [modulus, value % modulus, 0n, 1n];
+  while (nextRest !== 0n) [rest, nextRest, times, nextTimes] = [nextRest, rest % nextRest, nextTimes, times - (rest / nextRest) * nextTimes];
+  return times < 0n ? times + modulus : times;
+}
+
+function base64url(value: bigint): string {
+  const hex = value.toString(16);
+  return Buffer.from(hex.length % 2 === 0 ? hex : `0${hex}`, "hex").toString("base64url");
+}
