@@ -11,13 +11,14 @@ const world = smallWorld({ openssl });
 const host = world.host("m1")!;
 afterAll(() => world.remove());
 
-/** Ctrl-C comes from a timer, and so only if the line lets others have their turn. */
-async function interrupted(line: string): Promise<{ code: number; out: string; err: string }> {
+/** Ctrl-C comes from a timer, and so only if the line lets others have their turn. @param due when; default: soon */
+async function interrupted(line: string, due = (): Promise<unknown> => pause(40)): Promise<{ code: number; out: string; err: string }> {
   const terminal = new CapturingTerminal();
   const session = new ShellSession({ world, host, terminal, interactive: false });
   const end = new AbortController();
   const running = session.run(line, end.signal);
-  setTimeout(() => end.abort("SIGINT"), 40);
+  await due();
+  end.abort("SIGINT");
   const code = await running;
   await session.close();
   return { code, out: terminal.stdout.toString(), err: terminal.stderr.toString() };
@@ -43,7 +44,7 @@ describe("Ctrl-C ends without a word, and without a result of half the input", (
   });
 
   it("dd tells how far it came", async () => {
-    const { code, err } = await interrupted("dd if=/dev/zero of=/dev/null");
+    const { code, err } = await interrupted("dd if=/dev/zero of=begun bs=1", () => runLines(world, "until [ -s begun ]; do sleep 0.01; done; rm begun"));
     expect([code, err]).toEqual([130, expect.stringMatching(/^\d+\+0 records in\n\d+\+0 records out\n\d+ bytes \(.*\) copied, /)]);
   });
 
