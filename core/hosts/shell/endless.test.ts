@@ -12,7 +12,10 @@ const host = world.host("m1")!;
 afterAll(() => world.remove());
 
 /** Ctrl-C comes from a timer, and so only if the line lets others have their turn. @param due when; default: soon */
-async function interrupted(line: string, due = (): Promise<unknown> => pause(40)): Promise<{ code: number; out: string; err: string }> {
+async function interrupted(
+  line: string,
+  due = (): Promise<unknown> => new Promise((resolve) => setTimeout(resolve, 40)),
+): Promise<{ code: number; out: string; err: string }> {
   const terminal = new CapturingTerminal();
   const session = new ShellSession({ world, host, terminal, interactive: false });
   const end = new AbortController();

@@ -44,13 +44,15 @@ const dd: ShellCommand = async (io) => {
       else if (of === undefined) io.stdout.write(part);
       total += part.length;
       await io.stdout.drained?.();
-      // it still tells how far it came
       if (io.signal.aborted) break;
     }
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === undefined) throw error;
-    io.stderr.write(`dd: ${doing}: ${fileError(error)}\n`);
-    if (doing.startsWith("failed")) return 1;
+    // after a signal it still tells how far it came
+    if (!io.signal.aborted) {
+      if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+      io.stderr.write(`dd: ${doing}: ${fileError(error)}\n`);
+      if (doing.startsWith("failed")) return 1;
+    }
     code = 1;
   } finally {
     if (target !== undefined) closeSync(target);
