@@ -97,7 +97,8 @@ const may = {
     "programs",
   ],
   "programs/haproxy": ["ground/platform", "programs"],
-  "programs/kubectl": ["kubernetes/schema", "ground/platform", "ground/tls", "programs"],
+  // of the server its label selectors, by which -l picks among files
+  "programs/kubectl": ["kubernetes/schema", "kubernetes/server", "ground/platform", "ground/tls", "programs"],
   "programs/openssl": ["ground/platform", "ground/tls", "programs"],
   "programs/cfssl": ["ground/platform", "ground/tls", "ground/proto", "programs"],
   "programs/etcd-dump": ["etcd/wal", "etcd/bbolt", "ground/proto", "ground/platform", "programs"],

@@ -137,8 +137,8 @@ const staticChecks = [
 /** Unit tests of what is not in `core`, and of its decoders with whatever comes. */
 const farUnits = ["electron/", "test/house/", "test/fuzz"];
 
-/** A long form, which .ci/run and `npm test -- peers` have. */
-const SEVEN_HOSTS = "test/kube/kubeadm-external.test.ts";
+/** Long forms, which .ci/run and `npm test -- peers` have. */
+const WITHOUT_LONG_FORMS = ["kubeadm-external", "own-kubectl"].flatMap((name) => ["--exclude", `test/kube/${name}.test.ts`]);
 
 /** What each part runs. `beside`: another lane runs too, so it is to keep its output together. */
 const parts = {
@@ -184,7 +184,7 @@ const parts = {
     );
   },
   member: (beside) => vitest("member", ["test/member", "test/released", "test/hostile", "test/crash"], ["--maxWorkers=2"], beside),
-  peers: (beside) => vitest("peers", ["test/peers", "test/kube"], ["--maxWorkers=2", ...(beside ? ["--exclude", SEVEN_HOSTS] : [])], beside),
+  peers: (beside) => vitest("peers", ["test/peers", "test/kube"], ["--maxWorkers=2", ...(beside ? WITHOUT_LONG_FORMS : [])], beside),
   shell: (beside) => vitest("shell", ["test/shell"], ["--maxWorkers=2"], beside),
   packages: (beside) => vitest("packages", ["test/packages"], ["--maxWorkers=1"], beside),
   platforms: (beside) => vitest("platforms", ["test/platforms"], ["--maxWorkers=2"], beside),

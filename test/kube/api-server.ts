@@ -12,6 +12,12 @@ import { freePorts } from "../peers/harness/ports.ts";
 import type { RealKubectl } from "./real-kubectl.ts";
 import { ownProgram, Servers } from "./servers.ts";
 
+export interface Said {
+  readonly stdout: string;
+  readonly stderr: string;
+  readonly code: number;
+}
+
 export class ApiServer {
   private readonly servers = new Servers();
   readonly folder = this.servers.folder;
@@ -108,23 +114,25 @@ export class ApiServer {
 
   readonly etcdctl = (...args: string[]): Buffer => execFileSync(ownProgram("etcdctl"), ["--endpoints", `127.0.0.1:${this.etcdPort}`, ...args]);
 
-  /** What the real one and our own say, but for ages and what changes from one moment to the next. */
-  readonly both = async (argv: string[]): Promise<[real: string, own: string]> => {
+  /** What the real one says, however it ends. */
+  readonly real = async (argv: readonly string[]): Promise<Said> => {
     const { folder } = this;
-    const ages = (text: string): string =>
-      text
-        .replace(/ +\d+(s|m\d*s?)( +|(?=\n))/g, " AGE ")
-        .replace(/^\d+(s|m\d*s?) /gm, "AGE ")
-        .replace(/AGE +/g, "AGE ")
-        .replace(/"?(renewTime|lastHeartbeatTime|resourceVersion|time|Renew ?Time|Resource Version)"?: .*/g, "$1");
-    // some builds of kubectl come behind a dispatcher, which reads the line first and begins this one sentence with a capital
-    const plain = (text: string): string => text.replace(/^Error: unknown (command|flag)/, "error: unknown $1");
-    const real = await promisify(execFile)(this.kubectl.program, argv, { env: { ...process.env, KUBECONFIG: join(folder, "config"), HOME: folder } }).catch(
-      (error: unknown) => error as { stdout: string; stderr: string },
-    );
-    const own = { stdout: "", stderr: "" };
-    const into = (name: "stdout" | "stderr"): ProgramOutput => ({ isTerminal: false, write: (data) => void (own[name] += data.toString()) });
-    await ownKubectl({
+    const ended: { stdout: string; stderr: string; code?: number } = await promisify(execFile)(this.kubectl.program, argv, {
+      cwd: folder,
+      env: { ...process.env, KUBECONFIG: join(folder, "config"), HOME: folder },
+    }).catch((error: unknown) => error as Said);
+    // some builds of kubectl come behind a dispatcher, which reads the line first and has a form of its own for two sentences
+    const stderr = ended.stderr
+      .replace(/^Error: unknown (command|flag)/, "error: unknown $1")
+      .replace(/^E.*"command failed" err=(.*)/, (_, why: string) => `error: ${JSON.parse(why) as string}`);
+    return { stdout: ended.stdout, stderr, code: ended.code ?? 0 };
+  };
+
+  readonly own = async (argv: readonly string[]): Promise<Said> => {
+    const { folder } = this;
+    const said = { stdout: "", stderr: "" };
+    const into = (name: "stdout" | "stderr"): ProgramOutput => ({ isTerminal: false, write: (data) => void (said[name] += data.toString()) });
+    const code = await ownKubectl({
       argv,
       env: { KUBECONFIG: join(folder, "config"), HOME: folder },
       cwd: folder,
@@ -136,6 +144,18 @@ export class ApiServer {
       addressBook: plainAddressBook,
       signal: new AbortController().signal,
     });
-    return [`${ages(real.stdout)}${plain(real.stderr)}`, `${ages(own.stdout)}${own.stderr}`];
+    return { ...said, code };
   };
+
+  /** What the real one and our own say, but for ages and what changes from one moment to the next. */
+  readonly both = async (argv: string[]): Promise<[real: string, own: string]> => [timeless(await this.real(argv)), timeless(await this.own(argv))];
+}
+
+export function timeless({ stdout, stderr }: Said): string {
+  const steady = stdout
+    .replace(/ +\d+(s|m\d*s?)( +|(?=\n))/g, " AGE ")
+    .replace(/^\d+(s|m\d*s?) /gm, "AGE ")
+    .replace(/AGE +/g, "AGE ")
+    .replace(/"?(renewTime|lastHeartbeatTime|resourceVersion|time|Renew ?Time|Resource Version)"?: .*/g, "$1");
+  return steady + stderr;
 }

@@ -288,12 +288,16 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
         "history deploy/web --revision=3",
         "history rs/lone",
         "undo ds/agent --to-revision=99",
+        "undo sts/db --dry-run=server",
+        "undo deploy/web --dry-run=client",
       ]) {
         const [real, own] = await both(["-n", "shop", "rollout", ...line.split(" ")]);
         expect(`${line}\n${own}`).toBe(`${line}\n${real}`);
       }
-      const [real, own] = await both(["-n", "shop", "create", "job", "again", "--from=cronjob/nightly", "--dry-run=client", "-o", "yaml"]);
-      expect(own).toBe(real);
+      for (const line of ["create job again --from=cronjob/nightly --dry-run=client -o yaml", "logs db-0 --all-containers --prefix"]) {
+        const [real, own] = await both(["-n", "shop", ...line.split(" ")]);
+        expect(`${line}\n${own}`).toBe(`${line}\n${real}`);
+      }
     });
 
     it("keeps a claim and its volume while a pod uses them", async () => {

@@ -21,7 +21,9 @@ export async function rsaKey(bits: number): Promise<KeyObject> {
 /** Its two highest bits are set, so that the product of two has all of its own. */
 async function factor(bits: number): Promise<bigint> {
   for (;;) {
-    const prime = await new Promise<bigint>((resolve, reject) => generatePrime(bits, { bigint: true }, (error, found) => (error ? reject(error) : resolve(found))));
+    const prime = await new Promise<bigint>((resolve, reject) =>
+      generatePrime(bits, { bigint: true }, (error, found) => (error ? reject(error) : resolve(found))),
+    );
     if (prime % E !== 1n && prime >> BigInt(bits - 2) === 3n) return prime;
   }
 }

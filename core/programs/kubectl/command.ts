@@ -194,6 +194,7 @@ export async function runKubectl(root: KubectlCommand, io: ProgramIo): Promise<n
   }
   const missing = (command.required ?? []).filter((name) => !flags.changed(name));
   if (missing.length > 0) return fail(new KubectlError(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`));
+  if (flags.has("record") && flags.changed("record")) io.stderr.write("Flag --record has been deprecated, --record will be removed in the future\n");
   const session = new Session(io, flags, line);
   try {
     return (await command.run(session)) ?? 0;

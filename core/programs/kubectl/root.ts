@@ -4,7 +4,13 @@ import { aboutCommands } from "./verbs/about.ts";
 import { absentCommands } from "./verbs/absent.ts";
 import { apply } from "./verbs/apply.ts";
 import { changeCommands } from "./verbs/change.ts";
-import { create } from "./verbs/create.ts";
+import { auth } from "./verbs/auth.ts";
+import { config } from "./verbs/config/index.ts";
+import { create } from "./verbs/create/index.ts";
+import { drain } from "./verbs/drain.ts";
+import { edit } from "./verbs/edit.ts";
+import { nodeCommands } from "./verbs/nodes.ts";
+import { set } from "./verbs/set.ts";
 import { remove } from "./verbs/delete.ts";
 import { describe } from "./verbs/describe.ts";
 import { explain } from "./verbs/explain.ts";
@@ -27,6 +33,10 @@ export const root: KubectlCommand = {
     explain,
     ...podCommands,
     ...changeCommands,
+    edit,
+    set,
+    ...nodeCommands,
+    drain,
     remove,
     rollout,
     apply,
@@ -36,6 +46,8 @@ export const root: KubectlCommand = {
     certificate,
     ...metadataCommands,
     ...aboutCommands,
+    config,
+    auth,
     ...containerCommands,
     ...absentCommands,
   ],

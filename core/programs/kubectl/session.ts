@@ -1,4 +1,5 @@
 /** One call of kubectl: its flags, its streams, and, from when they are needed, its configuration, connection and the server's resources. */
+import { readFileSync } from "../../ground/platform/rights/fs.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
 import { ApiClient } from "./connection/api-client.ts";
@@ -6,7 +7,14 @@ import { Discovery } from "./connection/discovery.ts";
 import { klogLine } from "./connection/klog.ts";
 import { type Kubeconfig, readKubeconfig } from "./connection/kubeconfig.ts";
 import { type Target, targetOf } from "./connection/target.ts";
-import { type KubectlError, usageError } from "./failures.ts";
+import { KubectlError, usageError } from "./failures.ts";
+
+const WHY_UNREAD: Readonly<Record<string, string>> = {
+  ENOENT: "no such file or directory",
+  EACCES: "permission denied",
+  EISDIR: "is a directory",
+  ENOTDIR: "not a directory",
+};
 
 export class Session {
   private made: { readonly config: Kubeconfig; readonly target: Target; readonly client: ApiClient; readonly discovery: Discovery } | undefined;
@@ -65,6 +73,16 @@ export class Session {
   }
   usage(message: string): KubectlError {
     return usageError(this.command, message);
+  }
+
+  /** A file that the line names. @param before words of whoever reads, before Go's */
+  read(path: string, before = ""): Buffer {
+    try {
+      return readFileSync(this.io.path(path));
+    } catch (error) {
+      const { code = "", message } = error as NodeJS.ErrnoException;
+      throw new KubectlError(`${before}${code === "EISDIR" ? "read" : "open"} ${path}: ${WHY_UNREAD[code] ?? message}`);
+    }
   }
 
   async readStdin(): Promise<string> {

@@ -6,7 +6,7 @@ import { dirname, posix } from "node:path";
 import { parse } from "yaml";
 import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
-import { isObject, type Json } from "../objects/json.ts";
+import { byText, isObject, type Json, textAt } from "../objects/json.ts";
 import { yamlText } from "../output/yaml.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 
@@ -19,6 +19,8 @@ export interface Named {
 
 export type Section = "clusters" | "users" | "contexts";
 const INNER = { clusters: "cluster", users: "user", contexts: "context" } as const;
+/** Each names a file, whose content may stand in NAME-data instead. */
+export const FILE_FIELDS: readonly string[] = ["certificate-authority", "client-certificate", "client-key"];
 
 export class Kubeconfig {
   readonly clusters: Named[] = [];
@@ -87,14 +89,18 @@ export class Kubeconfig {
     });
   }
 
-  /** Writes one entry: its own file, or that for new ones. `undefined` removes it. */
-  put(section: Section, name: string, value: Json | undefined): void {
-    const file = this.find(section, name)?.file ?? this.newFile();
+  /** An entry's own file, or that for new ones. */
+  fileOf(section: Section, name: string): string {
+    return this.find(section, name)?.file ?? this.newFile();
+  }
+
+  /** Writes one entry. `undefined` removes it. */
+  put(section: Section, name: string, value: Json | undefined, file = this.fileOf(section, name)): void {
     this.change(file, (document) => {
       const list = Array.isArray(document[section]) ? (document[section] as unknown[]) : [];
       const others = list.filter((one) => !(isObject(one) && one["name"] === name));
       const entries = value === undefined ? others : [...others, { [INNER[section]]: value, name }];
-      document[section] = entries.sort((a, b) => (String((a as Json)["name"]) < String((b as Json)["name"]) ? -1 : 1));
+      document[section] = entries.length === 0 ? null : entries.sort((a, b) => byText(textAt(a, "name"), textAt(b, "name")));
     });
   }
 
@@ -119,12 +125,13 @@ export class Kubeconfig {
     this.documents.set(file, document);
   }
 
-  /** All of it as one document, as `config view` has it. */
-  merged(): Json {
-    const list = (section: Section): Json[] | null =>
-      this[section].length === 0
-        ? null
-        : [...this[section]].sort((a, b) => (a.name < b.name ? -1 : 1)).map(({ name, value }) => ({ [INNER[section]]: value, name }));
+  /** All of it as one document, as `config view` has it. @param shown what stands there for an entry; undefined: it is left out */
+  merged(shown: (entry: Named) => Json | undefined = ({ value }) => value): Json {
+    const list = (section: Section): Json[] | null => {
+      const entries = this[section].toSorted((a, b) => byText(a.name, b.name)).map((entry) => ({ [INNER[section]]: shown(entry), name: entry.name }));
+      const kept = entries.filter((entry) => entry[INNER[section]] !== undefined);
+      return kept.length === 0 ? null : kept;
+    };
     return {
       apiVersion: "v1",
       clusters: list("clusters"),

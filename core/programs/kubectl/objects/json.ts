@@ -103,3 +103,12 @@ export function goJson(value: unknown, indent = ""): string {
   const text = indent === "" ? JSON.stringify(value) : JSON.stringify(value, undefined, indent);
   return text.replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
+
+/** Without what Go leaves out as empty: "", false, and lists and maps of nothing. */
+export function filled(object: Json): Json {
+  const isEmpty = (value: unknown): boolean =>
+    value === undefined || value === "" || value === false || (typeof value === "object" && Object.keys(value ?? {}).length === 0);
+  return Object.fromEntries(Object.entries(object).filter(([, value]) => !isEmpty(value)));
+}
+
+export const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);

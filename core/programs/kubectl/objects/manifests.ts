@@ -4,7 +4,7 @@ import { type Document, parseAllDocuments } from "yaml";
 import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";
 import { isObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
-import { readdirSync, readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";
+import { readdirSync, statSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProgramOutput } from "../../program.ts";
 
 export interface Manifest {
@@ -73,11 +73,11 @@ export async function readManifests(session: Session, names: readonly string[], 
     const sources = name === "-" ? ["STDIN"] : isUrl ? [name] : filesOf(session, name, recursive);
     if (sources.length === 0) throw new KubectlError(`error reading [${name}]: recognized file extensions are [.json .yaml .yml]`);
     for (const source of sources) {
-      const text = name === "-" ? await session.readStdin() : isUrl ? await fetched(session, name) : readFileSync(session.io.path(source), "utf8");
+      const text = name === "-" ? await session.readStdin() : isUrl ? await fetched(session, name) : session.read(source).toString();
       for (const document of documentsOf(text, source)) found.push(...objectsOf(document, source, check));
     }
   }
-  if (found.length === 0) throw new KubectlError(check ? "no objects passed to apply" : "no objects passed to create");
+  if (found.length === 0) throw new KubectlError(`no objects passed to ${session.command.split(" ")[1]!}`);
   return found;
 }
 

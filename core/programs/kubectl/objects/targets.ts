@@ -2,12 +2,14 @@
  * Which objects a command line means: `pods`, `pod web db`, `pod/web svc/db`, `-f file`, `-l app=web`, `--all`. kubectl's
  * resource.Builder, with its refusals.
  */
+import { parseLabelSelector } from "../../../kubernetes/server/selector-text.ts";
+import { matchesLabels } from "../../../kubernetes/server/selectors.ts";
 import { ensureNamespace, type Info } from "./infos.ts";
-import { isReason, KubectlError } from "../failures.ts";
+import { isReason, KubectlError, StatusError, throwAll } from "../failures.ts";
 import { apiVersionOf, type Mapping, pathOf } from "../connection/discovery.ts";
 import type { Session } from "../session.ts";
 import { type Json, type KubeObject, mapsAt, nameOf, namespaceOf, textAt } from "./json.ts";
-import { readManifests } from "./manifests.ts";
+import { type Manifest, readManifests } from "./manifests.ts";
 
 /** A whole collection, or named objects of it. */
 export interface Wanted {
@@ -20,6 +22,7 @@ export interface Wanted {
 
 export interface WantedOptions {
   readonly selector?: string;
+  readonly fieldSelector?: string;
   readonly allNamespaces?: boolean;
   /** a type alone is not enough */
   readonly namesNeeded?: boolean;
@@ -37,11 +40,10 @@ export async function wantedOf(
 ): Promise<{ wanted: Wanted[]; several: boolean; single: boolean }> {
   const { discovery } = session;
   const place = (mapping: Mapping): string => (mapping.namespaced && options.allNamespaces !== true ? session.namespace : "");
-  const selecting = options.selector !== undefined && options.selector !== "";
+  const selecting = Boolean(options.selector) || Boolean(options.fieldSelector);
   const named = (): void => {
-    if (selecting) throw new KubectlError("name cannot be provided when a selector is specified");
+    if (selecting || options.all === true) throw new KubectlError("name cannot be provided when a selector is specified");
     if (options.allNamespaces === true) throw new KubectlError("a resource cannot be retrieved by name across all namespaces");
-    if (options.all === true) throw new KubectlError("setting 'all' parameter but found a non empty selector. ".trim());
   };
   if (args.some((arg) => arg.includes("/"))) {
     if (!args.every((arg) => arg.includes("/"))) throw new KubectlError(BOTH_FORMS);
@@ -77,7 +79,6 @@ export async function wantedOf(
 export interface InfosOptions extends WantedOptions {
   readonly filenames?: readonly string[];
   readonly recursive?: boolean;
-  readonly fieldSelector?: string;
   /** what the command says when it is given nothing */
   readonly nothing?: string;
   readonly ignoreNotFound?: boolean;
@@ -85,7 +86,7 @@ export interface InfosOptions extends WantedOptions {
   readonly live?: boolean;
 }
 
-export const NO_RESOURCES =
+const NO_RESOURCES =
   "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
 /** Every object that is meant, as it is on the server (those of files as they are written, unless `live`). */
@@ -95,7 +96,7 @@ export async function infosOf(session: Session, args: readonly string[], options
   const filenames = options.filenames ?? [];
   if (filenames.length > 0) {
     if (args.length > 0) throw new KubectlError("when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well");
-    for (const manifest of await readManifests(session, filenames, options.recursive === true, false)) {
+    for (const manifest of labelled(await readManifests(session, filenames, options.recursive === true, false), options.selector)) {
       const info = await ensureNamespace(session, manifest);
       if (options.live !== true) infos.push(info);
       else
@@ -120,6 +121,57 @@ export async function infosOf(session: Session, args: readonly string[], options
     });
   }
   return { infos, errors };
+}
+
+/** The objects on the server that the words and those flags mean which the command has. */
+export function meant(session: Session, args = session.args, more: InfosOptions = {}): ReturnType<typeof infosOf> {
+  const { flags } = session;
+  const text = (name: string): string => (flags.has(name) ? flags.string(name) : "");
+  const isSet = (name: string): boolean => flags.has(name) && flags.bool(name);
+  return infosOf(session, args, {
+    filenames: flags.has("filename") ? flags.strings("filename") : [],
+    recursive: isSet("recursive"),
+    selector: text("selector"),
+    fieldSelector: text("field-selector"),
+    all: isSet("all"),
+    allNamespaces: isSet("all-namespaces"),
+    live: true,
+    ...more,
+  });
+}
+
+function labelled(manifests: readonly Manifest[], selector = ""): readonly Manifest[] {
+  try {
+    const wanted = parseLabelSelector(selector);
+    return manifests.filter(({ object }) => matchesLabels(wanted, object.metadata.labels));
+  } catch (error) {
+    throw new KubectlError(`the provided selector ${JSON.stringify(selector)} is not valid: ${(error as Error).message}`);
+  }
+}
+
+/** Works through the objects of -f in their order, in which one may bring the type of the next. One that fails stops no other. */
+export async function eachOfFiles(session: Session, verb: string, work: (info: Info) => Promise<void>): Promise<undefined> {
+  const { flags } = session;
+  if (flags.strings("filename").length === 0) throw new KubectlError("must specify one of -f and -k");
+  if (session.args.length > 0) throw session.usage(`Unexpected args: [${session.args.join(" ")}]`);
+  const manifests = labelled(
+    await readManifests(session, flags.strings("filename"), flags.bool("recursive"), true),
+    flags.has("selector") ? flags.string("selector") : "",
+  );
+  if (manifests.length === 0) throw new KubectlError(`no objects passed to ${verb}`);
+  const errors: unknown[] = [];
+  for (const manifest of manifests) {
+    try {
+      const info = await ensureNamespace(session, manifest);
+      await work(info);
+      if (info.mapping.kind === "CustomResourceDefinition") session.discovery.forget();
+    } catch (error) {
+      if (!(error instanceof StatusError || error instanceof KubectlError)) throw error;
+      errors.push(error);
+    }
+  }
+  throwAll(errors);
+  return undefined;
 }
 
 async function collect(errors: unknown[], work: () => Promise<void>): Promise<void> {

@@ -193,9 +193,14 @@ function apply(values: readonly unknown[], step: Step, root: unknown): unknown[]
   }
 }
 
-function walk(values: readonly unknown[], path: Path, root: unknown): unknown[] {
+/** @param missing told of a field that nothing has */
+function walk(values: readonly unknown[], path: Path, root: unknown, missing?: (name: string) => void): unknown[] {
   let found = [...values];
-  for (const step of path) found = apply(found, step, root);
+  for (const step of path) {
+    const before = found.length;
+    found = apply(found, step, root);
+    if (step.kind === "field" && before > 0 && found.length === 0) missing?.(step.name);
+  }
   return found;
 }
 
@@ -211,7 +216,10 @@ export class JsonPath {
   private readonly pieces: readonly Piece[];
 
   /** @throws KubectlError */
-  constructor(readonly template: string) {
+  constructor(
+    readonly template: string,
+    private readonly allowsMissing = true,
+  ) {
     this.pieces = readTemplate(template);
   }
 
@@ -235,15 +243,20 @@ export class JsonPath {
     for (let index = from; index < to; index++) {
       const piece = this.pieces[index]!;
       if ("text" in piece) text += piece.text;
-      else if ("path" in piece) text += walk([current], piece.path, root).map(shown).join(" ");
+      else if ("path" in piece) text += walk([current], piece.path, root, this.missing).map(shown).join(" ");
       else if ("range" in piece) {
         const end = this.endOf(index);
-        for (const value of walk([current], piece.range, root)) text += this.run(value, root, index + 1, end).text;
+        for (const value of walk([current], piece.range, root, this.missing)) text += this.run(value, root, index + 1, end).text;
         index = end;
       } else throw fail("not in range, nothing to end");
     }
     return { text };
   }
+
+  private readonly missing = (name: string): void => {
+    if (!this.allowsMissing)
+      throw new KubectlError(`error executing jsonpath ${JSON.stringify(this.template)}: Error executing template: ${name} is not found.`);
+  };
 
   private endOf(range: number): number {
     let depth = 0;

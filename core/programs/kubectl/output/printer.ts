@@ -8,7 +8,6 @@ import type { Session } from "../session.ts";
 import { GoTemplate } from "./go-template.ts";
 import { JsonPath } from "./jsonpath.ts";
 import { yamlText } from "./yaml.ts";
-import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 
 export const OUTPUT_FLAGS = [
   flag.string("output", "json, yaml, name, jsonpath=, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=", { shorthand: "o" }),
@@ -58,7 +57,7 @@ export function printerOf(session: Session, more: readonly string[] = []): Objec
     if (template === "") throw new KubectlError("template format specified but no template given");
     return template;
   };
-  const file = (): string => readFileSync(session.io.path(needed()), "utf8");
+  const file = (): string => session.read(needed(), `error reading --template ${template}, `).toString();
   switch (format) {
     case "json":
       return (object) => `${goJson(sorted(clean(object)), "    ")}\n`;
@@ -73,7 +72,7 @@ export function printerOf(session: Session, more: readonly string[] = []): Objec
       };
     case "jsonpath":
     case "jsonpath-file": {
-      const path = new JsonPath(format === "jsonpath" ? needed() : file());
+      const path = new JsonPath(format === "jsonpath" ? needed() : file(), session.flags.bool("allow-missing-template-keys"));
       return (object) => path.text(clean(object));
     }
     case "jsonpath-as-json": {
@@ -104,23 +103,27 @@ export type DryRun = "none" | "client" | "server";
 export const DRY_RUN_FLAG = flag.string("dry-run", "none, client (send nothing) or server (store nothing)", { default: "none" });
 
 export function dryRunOf(session: Session): DryRun {
+  if (!session.flags.has("dry-run")) return "none";
   const value = session.flags.string("dry-run");
   if (value === "none" || value === "client" || value === "server") return value;
   if (value === "unchanged") {
     session.warn(klogLine("W", "helpers.go:702", "--dry-run is deprecated and can be replaced with --dry-run=client."));
+    // so that it is said once
+    session.flags.set("dry-run", "client");
     return "client";
   }
   throw new KubectlError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
 }
+
+export const dryWords = (session: Session): string => ({ none: "", client: " (dry run)", server: " (server dry run)" })[dryRunOf(session)];
 
 /**
  * Prints what was done to an object: `pod/web created (dry run)`, or the object as `-o` says.
  * @param tellDry whether a dry run is said
  */
 export function resultPrinter(session: Session, more: readonly string[] = [], tellDry = true): (mapping: Mapping, object: Json, done: string) => void {
-  const printer = printerOf(session, more);
-  const dry = session.flags.has("dry-run") ? dryRunOf(session) : "none";
-  const suffix = !tellDry ? "" : dry === "client" ? " (dry run)" : dry === "server" ? " (server dry run)" : "";
+  const printer = session.flags.has("output") ? printerOf(session, more) : undefined;
+  const suffix = tellDry ? dryWords(session) : "";
   return (mapping, object, done) =>
     session.print(printer === undefined ? `${objectName(mapping, nameOf(object))} ${done}${suffix}\n` : printer(object, mapping));
 }

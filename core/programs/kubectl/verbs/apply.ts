@@ -2,24 +2,16 @@
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll, withSource } from "../failures.ts";
-import { ensureNamespace, type Info } from "../objects/infos.ts";
-import { goJson, type Json, type KubeObject, sorted, textOf, withAt } from "../objects/json.ts";
-import { readManifests } from "../objects/manifests.ts";
+import type { Info } from "../objects/infos.ts";
+import { goJson, type Json, type KubeObject } from "../objects/json.ts";
+import { eachOfFiles, meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
+import { yamlText } from "../output/yaml.ts";
 import type { Session } from "../session.ts";
-import { FILE_FLAGS, manager } from "./flags.ts";
+import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SELECTOR_FLAG, VALIDATE_FLAG } from "./flags.ts";
+import { annotated, LAST_APPLIED, recorded } from "./last-applied.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
-import { create, patch } from "./write.ts";
-
-export const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
-
-/** The object with itself, as it is written, in its annotation. */
-function annotated(object: KubeObject): KubeObject {
-  const annotations = { ...(object.metadata.annotations ?? {}) };
-  delete annotations[LAST_APPLIED];
-  const plain = withAt(object, ["metadata", "annotations"], annotations);
-  return withAt(plain, ["metadata", "annotations"], { ...annotations, [LAST_APPLIED]: `${goJson(sorted(plain))}\n` });
-}
+import { create, patch, validationOf } from "./write.ts";
 
 async function applyOne(session: Session, info: Info, print: (info: Info, object: Json, done: string) => void): Promise<void> {
   const { flags, client } = session;
@@ -29,7 +21,7 @@ async function applyOne(session: Session, info: Info, print: (info: Info, object
     const query = {
       force: flags.bool("force-conflicts") ? "true" : "false",
       fieldManager: flags.changed("field-manager") ? flags.string("field-manager") : "kubectl",
-      fieldValidation: "Strict",
+      fieldValidation: validationOf(session),
     };
     try {
       print(info, await patch(session, info, "apply", info.object, query), "serverside-applied");
@@ -58,29 +50,36 @@ async function applyOne(session: Session, info: Info, print: (info: Info, object
   }
   const made = threeWayPatch(last === undefined ? {} : (JSON.parse(last) as Json), wanted, live);
   if (Object.keys(made.patch).length === 0) print(info, live, "unchanged");
-  else print(info, dry === "client" ? live : await patch(session, info, made.kind, made.patch, { fieldValidation: "Strict" }), "configured");
+  else print(info, dry === "client" ? live : await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) }), "configured");
 }
 
-async function run(session: Session): Promise<undefined> {
-  const filenames = session.flags.strings("filename");
-  if (filenames.length === 0) throw new KubectlError("must specify one of -f and -k");
+function run(session: Session): Promise<undefined> {
   const result = resultPrinter(session);
-  const errors: unknown[] = [];
-  for (const manifest of await readManifests(session, filenames, session.flags.bool("recursive"), true)) {
+  return eachOfFiles(session, "apply", async (info) => {
     try {
-      const info = await ensureNamespace(session, manifest);
-      await applyOne(session, info, (_, object, done) => result(info.mapping, object, done));
-      if (info.mapping.kind === "CustomResourceDefinition") session.discovery.forget();
+      await applyOne(session, { ...info, object: recorded(session, info.object) }, (_, object, done) => result(info.mapping, object, done));
     } catch (error) {
-      if (!(error instanceof StatusError || error instanceof KubectlError)) throw error;
-      errors.push(
-        error instanceof StatusError ? withSource(textOf(error.status.code) === "409" ? "applying patch for" : "creating", manifest.source, error) : error,
-      );
+      throw error instanceof StatusError ? withSource(error.status.code === 409 ? "applying patch for" : "creating", info.source, error) : error;
     }
-  }
-  throwAll(errors);
-  return undefined;
+  });
 }
+
+const viewLastApplied: KubectlCommand = {
+  name: "view-last-applied",
+  use: "(TYPE [NAME | -l label] | TYPE/NAME | -f FILENAME)",
+  short: "Show what was applied last",
+  flags: [...FILE_FLAGS, SELECTOR_FLAG, ALL_FLAG, flag.string("output", "yaml or json", { shorthand: "o", default: "yaml" })],
+  run: async (session) => {
+    const { infos, errors } = await meant(session);
+    throwAll(errors);
+    for (const { name, object } of infos) {
+      const last = object.metadata.annotations?.[LAST_APPLIED];
+      if (last === undefined) throw new KubectlError(`no last-applied-configuration annotation found on resource: ${name}`);
+      session.print(session.flags.string("output") === "json" ? `${goJson(JSON.parse(last), "  ")}\n` : yamlText(JSON.parse(last)));
+    }
+    return undefined;
+  },
+};
 
 export const apply: KubectlCommand = {
   name: "apply",
@@ -94,8 +93,11 @@ export const apply: KubectlCommand = {
     manager("kubectl-client-side-apply"),
     flag.bool("server-side", "let the server merge"),
     flag.bool("force-conflicts", "take fields from other managers"),
-    flag.string("validate", "strict, warn or ignore", { default: "strict" }),
+    SELECTOR_FLAG,
+    VALIDATE_FLAG,
+    RECORD_FLAG,
     flag.bool("overwrite", "resolve conflicts in favour of what is written", { default: "true" }),
   ],
   run,
+  commands: [viewLastApplied],
 };

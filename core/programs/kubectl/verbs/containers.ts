@@ -1,9 +1,11 @@
 /** Verbs that reach into a pod's containers: logs, exec and cp. */
 import { posix } from "node:path";
+import { createInterface } from "node:readline";
+import { Readable } from "node:stream";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { KubectlError, StatusError } from "../failures.ts";
-import { isObject, type Json, mapsAt, textAt } from "../objects/json.ts";
+import { isObject, type Json, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import type { Session } from "../session.ts";
 import { selectorText } from "../describers/page.ts";
 
@@ -50,13 +52,30 @@ async function loggedPods(session: Session): Promise<readonly Json[]> {
 /** Lines of each pod that a selector has found, unless more are asked for. */
 const SELECTOR_TAIL = 10;
 
-async function printLog(session: Session, pod: Json): Promise<void> {
+/** Those whose logs are meant. */
+function loggedContainers(session: Session, pod: Json): string[] {
+  const names = (list: string): string[] => mapsAt(pod, `spec.${list}`).map((one) => textAt(one, "name"));
+  const all = ["initContainers", "containers", "ephemeralContainers"].flatMap(names);
+  if (session.flags.bool("all-containers")) return all;
+  const asked = session.flags.string("container") || session.args[1] || textOf(mapAt(pod, "metadata.annotations")["kubectl.kubernetes.io/default-container"]);
+  if (asked !== "" && !all.includes(asked)) throw new KubectlError(`container ${asked} is not valid for pod ${nameOf(pod)}`);
+  if (asked !== "") return [asked];
+  const shown = [
+    ...names("containers"),
+    ...names("ephemeralContainers").map((name) => `${name} (ephem)`),
+    ...names("initContainers").map((name) => `${name} (init)`),
+  ];
+  if (all.length > 1) session.warn(`Defaulted container "${shown[0]!}" out of: ${shown.join(", ")}\n`);
+  return shown.slice(0, 1);
+}
+
+async function printLog(session: Session, pod: Json, name: string): Promise<void> {
   const { flags } = session;
   const on = (name: string): string | undefined => (flags.bool(name) ? "true" : undefined);
   const since = Math.round(flags.durationMs("since") / 1000);
   const tail = flags.changed("selector") && !flags.changed("tail") ? SELECTOR_TAIL : flags.int("tail");
   const query = {
-    container: flags.string("container") || session.args[1],
+    container: name,
     follow: on("follow"),
     previous: on("previous"),
     timestamps: on("timestamps"),
@@ -64,7 +83,8 @@ async function printLog(session: Session, pod: Json): Promise<void> {
     sinceSeconds: since > 0 ? String(since) : undefined,
   };
   const stream = await session.client.stream(await podsPath(session, pod, "log"), { query, accept: "*/*" });
-  for await (const chunk of stream.chunks) session.io.stdout.write(chunk);
+  if (!flags.bool("prefix")) for await (const chunk of stream.chunks) session.io.stdout.write(chunk);
+  else for await (const line of createInterface({ input: Readable.from(stream.chunks) })) session.print(`[pod/${nameOf(pod)}/${name}] ${line}\n`);
 }
 
 const logs: KubectlCommand = {
@@ -77,14 +97,17 @@ const logs: KubectlCommand = {
     flag.bool("follow", "go on as more comes", { shorthand: "f" }),
     flag.bool("previous", "of the container that ran before", { shorthand: "p" }),
     flag.int("tail", -1, "only so many last lines"),
+    flag.bool("all-containers", "of all its containers"),
+    flag.bool("prefix", "with pod and container before each line"),
     flag.bool("timestamps", "with times"),
     flag.duration("since", "0s", "only as old as this"),
   ],
   run: async (session) => {
     const pods = await loggedPods(session);
     if (pods.length === 0) session.warn(`No resources found in ${session.namespace} namespace.\n`);
-    if (session.flags.bool("follow")) await Promise.all(pods.map((pod) => printLog(session, pod)));
-    else for (const pod of pods) await printLog(session, pod);
+    const printers = pods.flatMap((pod) => loggedContainers(session, pod).map((name) => () => printLog(session, pod, name)));
+    if (session.flags.bool("follow")) await Promise.all(printers.map((print) => print()));
+    else for (const print of printers) await print();
     return undefined;
   },
 };

@@ -2,18 +2,23 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf, qualified } from "../connection/discovery.ts";
-import { isReason, KubectlError, throwAll } from "../failures.ts";
+import { isReason, KubectlError, throwAll, withSource } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { textAt } from "../objects/json.ts";
-import { infosOf } from "../objects/targets.ts";
-import { DRY_RUN_FLAG, dryRunOf } from "../output/printer.ts";
+import { meant } from "../objects/targets.ts";
+import { DRY_RUN_FLAG, dryRunOf, dryWords } from "../output/printer.ts";
 import type { Session } from "../session.ts";
-import { ALL_FLAG, ALL_NAMESPACES_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
+import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
 import { writeQuery } from "./write.ts";
 
 const LOOK_MS = 200;
 
-async function gone(session: Session, { mapping, namespace, name, object }: Info, deadline: number): Promise<void> {
+export async function untilGone(
+  session: Session,
+  { mapping, namespace, name, object }: Info,
+  deadline: number,
+  late = `timed out waiting for the condition on ${mapping.plural}/${name}`,
+): Promise<void> {
   for (;;) {
     try {
       const there = await session.client.get(pathOf(mapping, namespace, name));
@@ -23,9 +28,14 @@ async function gone(session: Session, { mapping, namespace, name, object }: Info
       if (isReason(error, "NotFound")) return;
       throw error;
     }
-    if (Date.now() > deadline) throw new KubectlError(`timed out waiting for the condition on ${mapping.plural}/${name}`);
+    if (Date.now() > deadline) throw new KubectlError(late);
     await pause(LOOK_MS, undefined, { signal: session.io.signal });
   }
+}
+
+export function deletedText(session: Session, { mapping, name }: Info, how = ""): string {
+  const kind = qualified(mapping, mapping.kind.toLowerCase());
+  return session.flags.string("output") === "name" ? `${kind}/${name}\n` : `${kind} "${name}" ${how}deleted${dryWords(session)}\n`;
 }
 
 async function run(session: Session): Promise<undefined> {
@@ -33,20 +43,14 @@ async function run(session: Session): Promise<undefined> {
   const force = flags.bool("force");
   let grace = flags.bool("now") ? 1 : flags.int("grace-period");
   if (force && grace < 0) grace = 0;
+  // at once only with --force
+  if (!force && grace === 0) grace = 1;
   const cascade = flags.string("cascade");
   const policy = { background: "Background", foreground: "Foreground", orphan: "Orphan", true: "Background", false: "Orphan" }[cascade];
   if (policy === undefined) throw new KubectlError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
   const dry = dryRunOf(session);
   const ignore = flags.bool("ignore-not-found") || flags.bool("all");
-  const { infos, errors } = await infosOf(session, session.args, {
-    filenames: flags.strings("filename"),
-    recursive: flags.bool("recursive"),
-    selector: flags.string("selector"),
-    fieldSelector: flags.string("field-selector"),
-    all: flags.bool("all"),
-    allNamespaces: flags.bool("all-namespaces"),
-    ignoreNotFound: ignore,
-  });
+  const { infos, errors } = await meant(session, session.args, { live: false, ignoreNotFound: ignore });
   if (force && grace === 0)
     session.warn(
       "Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n",
@@ -56,21 +60,17 @@ async function run(session: Session): Promise<undefined> {
     try {
       const body = { kind: "DeleteOptions", apiVersion: "v1", propagationPolicy: policy, ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}) };
       if (dry !== "client") await client.send("DELETE", pathOf(info.mapping, info.namespace, info.name), { body, query: writeQuery(session) });
-      const suffix = dry === "client" ? " (dry run)" : dry === "server" ? " (server dry run)" : "";
-      const kind = qualified(info.mapping, info.mapping.kind.toLowerCase());
-      session.print(
-        flags.string("output") === "name" ? `${kind}/${info.name}\n` : `${kind} "${info.name}" ${force && grace === 0 ? "force " : ""}deleted${suffix}\n`,
-      );
+      session.print(deletedText(session, info, force && grace === 0 ? "force " : ""));
       deleted.push(info);
     } catch (error) {
       if (!(error instanceof Error) || error.name !== "StatusError") throw error;
-      if (!(ignore && isReason(error, "NotFound"))) errors.push(error);
+      if (!(ignore && isReason(error, "NotFound"))) errors.push(info.source === "" ? error : withSource("deleting", info.source, error));
     }
   }
-  if (infos.length === 0 && errors.length === 0) session.print("No resources found\n");
+  if (infos.length === 0 && errors.length === 0 && !flags.bool("ignore-not-found")) session.print("No resources found\n");
   if (flags.bool("wait") && dry === "none" && !force) {
     const wait = flags.durationMs("timeout");
-    for (const info of deleted) await gone(session, info, wait > 0 ? Date.now() + wait : Number.POSITIVE_INFINITY);
+    for (const info of deleted) await untilGone(session, info, wait > 0 ? Date.now() + wait : Number.POSITIVE_INFINITY);
   }
   throwAll(errors);
   return undefined;
@@ -87,7 +87,7 @@ export const remove: KubectlCommand = {
     ALL_NAMESPACES_FLAG,
     DRY_RUN_FLAG,
     flag.string("cascade", "background, orphan or foreground: what becomes of the objects that it owns", { default: "background" }),
-    flag.string("field-selector", "only objects whose fields are so"),
+    FIELD_SELECTOR_FLAG,
     flag.bool("force", "do not wait for the kubelet's word"),
     flag.int("grace-period", -1, "seconds that it is given to end"),
     flag.bool("ignore-not-found", "what is not there is no failure"),

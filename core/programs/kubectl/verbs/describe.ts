@@ -11,7 +11,7 @@ import { describeAutoscaler, describeDaemonSet, describeDeployment, describeRepl
 import { isReason, KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { isObject, type Json, textOf } from "../objects/json.ts";
-import { infosOf } from "../objects/targets.ts";
+import { infosOf, meant } from "../objects/targets.ts";
 import { tabbed } from "../output/tabwriter.ts";
 import type { Session } from "../session.ts";
 import { ALL_NAMESPACES_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
@@ -111,11 +111,7 @@ export const describe: KubectlCommand = {
   ],
   run: async (session) => {
     const { flags, args } = session;
-    const { infos, errors } = await infosOf(session, args, {
-      filenames: flags.strings("filename"),
-      selector: flags.string("selector"),
-      allNamespaces: flags.bool("all-namespaces"),
-      live: true,
+    const { infos, errors } = await meant(session, args, {
       namesNeeded: false,
       nothing: 'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
     });

@@ -2,13 +2,13 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import type { KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
-import { isReason, KubectlError } from "../failures.ts";
+import { failureText, isReason, KubectlError } from "../failures.ts";
 import { ensureNamespace, type Info } from "../objects/infos.ts";
 import type { Json, KubeObject } from "../objects/json.ts";
 import { readManifests } from "../objects/manifests.ts";
 import { yamlText } from "../output/yaml.ts";
 import type { Session } from "../session.ts";
-import { LAST_APPLIED } from "./apply.ts";
+import { LAST_APPLIED } from "./last-applied.ts";
 import { FILE_FLAGS } from "./flags.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
 import { create, patch } from "./write.ts";
@@ -44,7 +44,7 @@ export const diff: KubectlCommand = {
   flags: FILE_FLAGS,
   run: async (session) => {
     const { flags, io } = session;
-    if (flags.strings("filename").length === 0) throw new KubectlError("must specify one of -f and -k");
+    if (flags.strings("filename").length === 0) throw new KubectlError("must specify one of -f and -k", 2);
     const folders = ["LIVE", "MERGED"].map((name) => `/tmp/${name}-${String(Math.random()).slice(2, 12)}`);
     try {
       for (const folder of folders) mkdirSync(io.path(folder), { recursive: true, mode: 0o700 });
@@ -56,6 +56,9 @@ export const diff: KubectlCommand = {
         writeFileSync(io.path(`${folders[1]!}/${name}`), shown(merged, live, "after"));
       }
       return (await io.spawn?.(["diff", "-u", "-N", ...folders], {})) ?? 2;
+    } catch (error) {
+      // 1 says that something differs
+      throw new KubectlError(failureText(error), 2, true);
     } finally {
       for (const folder of folders) rmSync(io.path(folder), { recursive: true, force: true });
     }

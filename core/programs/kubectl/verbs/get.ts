@@ -1,17 +1,15 @@
 /** `kubectl get`: tables that the server prints, objects in any other form, and both as they change. */
+import { parseQuantity } from "../../../kubernetes/schema/quantity.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { type Mapping, objectName, pathOf } from "../connection/discovery.ts";
-import { isReason, KubectlError, throwAll } from "../failures.ts";
-import { ensureNamespace } from "../objects/infos.ts";
+import { isReason, KubectlError, StatusError, throwAll } from "../failures.ts";
 import { isObject, type Json, type KubeObject, listAt, mapAt, mapsAt, nameOf, textAt, textOf } from "../objects/json.ts";
-import { readManifests } from "../objects/manifests.ts";
-import { listAll, type Wanted, wantedOf } from "../objects/targets.ts";
+import { listAll, meant, type Wanted, wantedOf } from "../objects/targets.ts";
 import { type CustomColumn, columnCells, readColumnFile, readColumns } from "../output/custom-columns.ts";
 import { JsonPath, relaxed } from "../output/jsonpath.ts";
 import { formatOf, GET_FORMATS, OUTPUT_FLAGS, printerOf } from "../output/printer.ts";
 import { tableText } from "../output/tabwriter.ts";
 import type { Session } from "../session.ts";
-import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json";
 
@@ -84,8 +82,7 @@ class Getter {
       try {
         pages.push(await this.page(one));
       } catch (error) {
-        if (this.ignored(error)) continue;
-        this.errors.push(error);
+        this.failed(one, error);
       }
     }
     if (this.session.flags.bool("watch") || this.session.flags.bool("watch-only")) {
@@ -121,10 +118,14 @@ class Getter {
     throwAll(this.errors);
   }
 
-  private ignored(error: unknown): boolean {
-    if (isReason(error, "NotFound") && this.session.flags.bool("ignore-not-found")) return true;
-    if (error instanceof Error && error.name === "StatusError") return false;
-    throw error;
+  /** What the server refuses is told at the end. */
+  private failed({ mapping: { group, version, plural }, name }: Wanted, error: unknown): void {
+    const { flags } = this.session;
+    if (!(error instanceof StatusError)) throw error;
+    if (isReason(error, "NotFound") && flags.bool("ignore-not-found")) return;
+    const selectors = `label selector "${flags.string("selector")}", field selector "${flags.string("field-selector")}"`;
+    const message = `Unable to find "${group}/${version}, Resource=${plural}" that match ${selectors}: ${error.message}`;
+    this.errors.push(name === undefined && isReason(error, "BadRequest") ? new StatusError({ ...error.status, message }) : error);
   }
 
   private async page(wanted: Wanted): Promise<Page> {
@@ -251,8 +252,7 @@ class Getter {
         found.push(...objects);
         mappings.push(...objects.map(() => one.mapping));
       } catch (error) {
-        if (this.ignored(error)) continue;
-        this.errors.push(error);
+        this.failed(one, error);
       }
     }
     if (found.length === 0 && flags.bool("ignore-not-found") && this.errors.length === 0) return;
@@ -288,7 +288,7 @@ function objectPrinter(session: Session): (object: Json) => string {
   const { format, template } = formatOf(session);
   if (format !== "custom-columns" && format !== "custom-columns-file") return printerOf(session, GET_FORMATS)!;
   const columns: readonly CustomColumn[] =
-    format === "custom-columns" ? readColumns(template) : readColumnFile(readFileSync(session.io.path(template), "utf8"));
+    format === "custom-columns" ? readColumns(template) : readColumnFile(session.read(template, `error reading template ${template}, `).toString());
   const widths: number[] = [];
   let headed = session.flags.bool("no-headers");
   return (object) => {
@@ -300,7 +300,7 @@ function objectPrinter(session: Session): (object: Json) => string {
   };
 }
 
-/** By a field, as `--sort-by` sorts: numbers by value, text in natural order, objects without the field first. */
+/** By a field, as `--sort-by` sorts: numbers and quantities by value, text in natural order, objects without the field first. */
 function sortObjects<T>(rows: readonly T[], path: JsonPath, of: (row: T) => unknown): T[] {
   const keyed = rows.map((row) => ({ row, key: path.find(of(row))[0] }));
   if (keyed.length > 0 && keyed.every(({ key }) => key === undefined))
@@ -308,6 +308,8 @@ function sortObjects<T>(rows: readonly T[], path: JsonPath, of: (row: T) => unkn
   const compare = (a: unknown, b: unknown): number => {
     if (a === undefined || b === undefined) return a === b ? 0 : a === undefined ? -1 : 1;
     if (typeof a === "number" && typeof b === "number") return a - b;
+    const [one, other] = [parseQuantity(textOf(a)), parseQuantity(textOf(b))];
+    if (one !== undefined && other !== undefined) return Number(one.nanos - other.nanos);
     return textOf(a).localeCompare(textOf(b), "en", { numeric: true });
   };
   return keyed.sort((a, b) => compare(a.key, b.key)).map(({ row }) => row);
@@ -321,7 +323,10 @@ async function run(session: Session): Promise<undefined> {
     return undefined;
   }
   const format = formatOf(session).format;
-  if (!["", "wide"].includes(format)) objectPrinter(session);
+  if (!["", "wide"].includes(format)) {
+    objectPrinter(session);
+    if (flags.bool("show-labels")) throw new KubectlError(`--show-labels option cannot be used with ${flags.string("output")} printer`);
+  }
   const filenames = flags.strings("filename");
   if (args.length === 0 && filenames.length === 0) {
     session.warn('You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n');
@@ -332,7 +337,7 @@ async function run(session: Session): Promise<undefined> {
   const getter = new Getter(session);
   let asked: { wanted: Wanted[]; several: boolean; single: boolean };
   if (filenames.length > 0) {
-    const infos = await Promise.all((await readManifests(session, filenames, flags.bool("recursive"), false)).map((one) => ensureNamespace(session, one)));
+    const { infos } = await meant(session, args, { live: false });
     const wanted = infos.map(({ mapping, namespace, name }) => ({ mapping, namespace, name }));
     asked = { wanted, several: new Set(wanted.map(({ mapping }) => mapping)).size > 1, single: wanted.length === 1 };
   } else asked = await wantedOf(session, args, { selector: flags.string("selector"), allNamespaces: flags.bool("all-namespaces") });

@@ -1,11 +1,13 @@
 /** `kubectl label` and `kubectl annotate`. */
+import { jsonMerge } from "../../../kubernetes/schema/json-patches.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { KubectlError, throwAll } from "../failures.ts";
-import { withAt } from "../objects/json.ts";
-import { infosOf } from "../objects/targets.ts";
+import { filled, withAt } from "../objects/json.ts";
+import { meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
-import { ALL_FLAG, ALL_NAMESPACES_FLAG, FILE_FLAGS, manager, SELECTOR_FLAG } from "./flags.ts";
+import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SELECTOR_FLAG } from "./flags.ts";
+import { recorded } from "./last-applied.ts";
 import { patch } from "./write.ts";
 
 function verb(name: "label" | "annotate", field: "labels" | "annotations", done: string): KubectlCommand {
@@ -15,27 +17,26 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
     const words: string[] = [];
     for (const arg of args) {
       const set = /^([^=]+)=(.*)$/s.exec(arg);
-      if (set !== null) changes.set(set[1]!, set[2]!);
-      else if (arg.endsWith("-") && words.length > 0) changes.set(arg.slice(0, -1), null);
-      else words.push(arg);
+      if (set === null && !/.-$/.test(arg)) {
+        words.push(arg);
+        continue;
+      }
+      const [key, value] = set === null ? [arg.slice(0, -1), null] : [set[1]!, set[2]!];
+      if (changes.has(key) && (changes.get(key) === null) !== (value === null))
+        throw new KubectlError(
+          name === "label"
+            ? "can not both modify and remove a label in the same command"
+            : `can not both modify and remove the following annotation(s) in the same command: ${key}`,
+        );
+      changes.set(key, value);
     }
     const filenames = flags.strings("filename");
     if (words.length === 0 && filenames.length === 0)
-      throw new KubectlError(
-        name === "label"
-          ? "one or more resources must be specified as <resource> <name> or <resource>/<name>"
-          : "one or more resources must be specified as <resource> <name> or <resource>/<name>",
-      );
+      throw new KubectlError("one or more resources must be specified as <resource> <name> or <resource>/<name>");
     const list = flags.bool("list");
+    if (list && flags.changed("output")) throw new KubectlError("--list and --output may not be specified together");
     if (changes.size === 0 && !list) throw new KubectlError(`at least one ${name === "label" ? "label" : "annotation"} update is required`);
-    const { infos, errors } = await infosOf(session, words, {
-      filenames,
-      recursive: flags.bool("recursive"),
-      selector: flags.string("selector"),
-      all: flags.bool("all"),
-      allNamespaces: flags.bool("all-namespaces"),
-      live: true,
-    });
+    const { infos, errors } = await meant(session, words);
     const print = resultPrinter(session);
     const dry = dryRunOf(session);
     for (const info of infos) {
@@ -55,13 +56,17 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
         );
         continue;
       }
-      for (const [key, value] of changes)
-        if (value === null && !Object.hasOwn(there, key)) session.print(`${name === "label" ? "label" : "annotation"} "${key}" not found.\n`);
+      for (const [key, value] of changes) if (name === "label" && value === null && !Object.hasOwn(there, key)) session.print(`label "${key}" not found.\n`);
       const effective = [...changes].filter(([key, value]) => (value === null ? Object.hasOwn(there, key) : there[key] !== value));
       const object =
         effective.length === 0 || dry === "client"
-          ? withAt(info.object, ["metadata", field], { ...there, ...Object.fromEntries(effective) })
-          : await patch(session, info, "merge", { metadata: { [field]: Object.fromEntries(effective) } });
+          ? withAt(info.object, ["metadata", field], jsonMerge(there, Object.fromEntries(effective)))
+          : await patch(
+              session,
+              info,
+              "merge",
+              recorded(session, { metadata: filled({ [field]: Object.fromEntries(effective), resourceVersion: flags.string("resource-version") }) }),
+            );
       const removed = effective.length > 0 && effective.every(([, value]) => value === null);
       print(info.mapping, object, name === "annotate" ? done : effective.length === 0 ? "not labeled" : removed ? "unlabeled" : done);
     }
@@ -81,6 +86,9 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
       DRY_RUN_FLAG,
       manager(`kubectl-${name}`),
       flag.bool("overwrite", "change values that are there"),
+      FIELD_SELECTOR_FLAG,
+      RECORD_FLAG,
+      flag.string("resource-version", "only at this version"),
       flag.bool("list", "only list them"),
     ],
     run,

@@ -1,23 +1,69 @@
-/** `kubectl run`, `drain`, `expose` and `top`: pods made, driven away, reached and measured. */
-import { setTimeout as pause } from "node:timers/promises";
+/** `kubectl run`, `expose` and `top`: pods made, reached and measured. */
+import { jsonMerge } from "../../../kubernetes/schema/json-patches.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
-import { isReason, KubectlError, throwAll } from "../failures.ts";
-import { type Json, type KubeObject, mapAt, mapsAt, nameOf, namespaceOf, textAt } from "../objects/json.ts";
-import { infosOf, listAll } from "../objects/targets.ts";
+import { KubectlError, throwAll } from "../failures.ts";
+import type { Info } from "../objects/infos.ts";
+import { filled, type Json, type KubeObject, mapAt, mapsAt, textAt } from "../objects/json.ts";
+import { meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
-import { FILE_FLAGS, manager, SELECTOR_FLAG } from "./flags.ts";
-import { create, patch } from "./write.ts";
-import { formatDuration } from "../../go/duration.ts";
+import { ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, manager, numberOrName, pairsOf, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG } from "./flags.ts";
+import { saved } from "./last-applied.ts";
+import { create } from "./write.ts";
 
-function pairsOf(text: string): Record<string, string> {
-  return Object.fromEntries(
-    text
-      .split(",")
-      .filter((one) => one !== "")
-      .map((one) => [one.split("=")[0]!, one.split("=").slice(1).join("=")]),
-  );
+const MAKING_FLAGS = [...OUTPUT_FLAGS, DRY_RUN_FLAG, RECORD_FLAG, SAVE_FLAG, flag.string("overrides", "JSON that is merged into what is made")];
+
+const metadataOf = (session: Session, more: Json): Json => ({
+  creationTimestamp: null,
+  ...filled({ ...more, namespace: session.namespaceGiven && session.namespace }),
+});
+
+const serviceOf = (metadata: Json, spec: Json): Json => ({ apiVersion: "v1", kind: "Service", metadata, spec: filled(spec), status: { loadBalancer: {} } });
+
+function overridden({ flags }: Session, object: Json): Json {
+  try {
+    return flags.string("overrides") === "" ? object : (jsonMerge(object, JSON.parse(flags.string("overrides"))) as Json);
+  } catch {
+    throw new KubectlError("Invalid JSON Patch");
+  }
+}
+
+/** @returns what makes objects of the core group, and tells of them */
+function maker(session: Session, done: string): (object: Json, namespace?: string) => Promise<void> {
+  const print = resultPrinter(session);
+  return async (made, namespace = session.namespace) => {
+    const [mapping, object] = [await session.discovery.kind("v1", textAt(made, "kind"), ""), saved(session, made as KubeObject)];
+    print(mapping, dryRunOf(session) === "client" ? object : await create(session, mapping, namespace, object), done);
+  };
+}
+
+function portOf(text: string): number {
+  if (!/^\d+$/.test(text)) throw new KubectlError(`strconv.Atoi: parsing "${text}": invalid syntax`);
+  return Number(text);
+}
+
+function containerOf(session: Session, name: string): Json {
+  const { flags, args } = session;
+  const [stdin, tty] = [flags.bool("stdin"), flags.bool("tty")];
+  if (tty && !stdin) throw session.usage("-i/--stdin is required for containers with -t/--tty=true");
+  if (flags.bool("rm") && !stdin) throw session.usage("--rm should only be used for attached containers");
+  if (stdin && dryRunOf(session) !== "none")
+    throw session.usage("--dry-run=[server|client] can't be used with attached containers options (--attach, --stdin, or --tty)");
+  const odd = flags.strings("env").find((word) => word.indexOf("=") < 1);
+  if (odd !== undefined) throw new KubectlError(`invalid env: ${odd}`);
+  return {
+    resources: {},
+    ...filled({
+      name,
+      image: flags.string("image"),
+      imagePullPolicy: flags.string("image-pull-policy"),
+      [flags.bool("command") ? "command" : "args"]: args.slice(1),
+      env: Object.entries(pairsOf(flags.strings("env"))).map(([key, value]) => filled({ name: key, value })),
+      ports: flags.string("port") && [{ containerPort: portOf(flags.string("port")) }],
+      securityContext: flags.bool("privileged") && { privileged: true },
+    }),
+  };
 }
 
 const run: KubectlCommand = {
@@ -26,10 +72,12 @@ const run: KubectlCommand = {
   short: "Run an image in a pod",
   required: ["image"],
   flags: [
-    ...OUTPUT_FLAGS,
-    DRY_RUN_FLAG,
+    ...MAKING_FLAGS,
     manager("kubectl-run"),
     flag.string("image", "what to run"),
+    flag.string("image-pull-policy", "Always, IfNotPresent or Never"),
+    flag.strings("annotations", "name=value", { whole: true }),
+    flag.bool("privileged", "with all rights on its node"),
     flag.strings("env", "name=value", { whole: true }),
     flag.string("port", "the port that is open"),
     flag.string("labels", "labels, instead of run=NAME", { shorthand: "l" }),
@@ -45,159 +93,49 @@ const run: KubectlCommand = {
     const { flags, args } = session;
     const [name] = args;
     if (name === undefined || flags.dashIndex === 0) throw session.usage("NAME is required for run");
-    const words = args.slice(1);
-    const env = flags.strings("env").map((one) => ({ name: one.split("=")[0]!, value: one.split("=").slice(1).join("=") }));
-    const container: Json = {
-      image: flags.string("image"),
-      name,
-      resources: {},
-      ...(words.length === 0 ? {} : { [flags.bool("command") ? "command" : "args"]: words }),
-      ...(env.length === 0 ? {} : { env }),
-      ...(flags.string("port") === "" ? {} : { ports: [{ containerPort: Number(flags.string("port")) }] }),
-    };
-    const labels = flags.string("labels") === "" ? { run: name } : pairsOf(flags.string("labels"));
-    const metadata = { creationTimestamp: null, labels, name, ...(session.namespaceGiven ? { namespace: session.namespace } : {}) };
-    const pod = {
-      apiVersion: "v1",
-      kind: "Pod",
-      metadata,
-      spec: { containers: [container], dnsPolicy: "ClusterFirst", restartPolicy: flags.string("restart") },
-      status: {},
-    };
-    const print = resultPrinter(session);
-    const make = async (plural: string, object: Json): Promise<void> => {
-      const mapping = await session.discovery.resolve(plural);
-      print(mapping, dryRunOf(session) === "client" ? object : await create(session, mapping, session.namespace, object), "created");
-    };
+    const restartPolicy = flags.string("restart");
+    if (!["Always", "OnFailure", "Never"].includes(restartPolicy)) throw session.usage(`invalid restart policy: ${restartPolicy}`);
+    const spec = { containers: [containerOf(session, name)], dnsPolicy: "ClusterFirst", restartPolicy };
+    const given = pairsOf(flags.string("labels").split(","));
+    const labels = flags.string("labels") === "" ? { run: name } : given;
+    const make = maker(session, "created");
     if (flags.bool("expose")) {
       if (flags.string("port") === "") throw session.usage("--port must be set when exposing a service");
-      const port = Number(flags.string("port"));
-      const spec = { ports: [{ port, protocol: "TCP", targetPort: port }], selector: labels };
-      const { labels: _, ...named } = metadata;
-      await make("services", {
-        apiVersion: "v1",
-        kind: "Service",
-        metadata: flags.string("labels") === "" ? named : metadata,
-        spec,
-        status: { loadBalancer: {} },
-      });
+      const port = portOf(flags.string("port"));
+      await make(serviceOf(metadataOf(session, { name, labels: given }), { ports: [{ port, protocol: "TCP", targetPort: port }], selector: labels }));
     }
-    await make("pods", pod);
+    const metadata = metadataOf(session, { name, labels, annotations: pairsOf(flags.strings("annotations")) });
+    await make(overridden(session, { apiVersion: "v1", kind: "Pod", metadata, spec, status: {} }));
+    if (flags.bool("stdin")) session.warn(`lab: no container runs in pod ${name}, so there is nothing to attach to\n`);
+    if (flags.bool("rm")) {
+      await session.client.send("DELETE", pathOf(await session.discovery.resolve("pods"), session.namespace, name));
+      if (!flags.bool("quiet")) session.print(`pod "${name}" deleted\n`);
+    }
     return undefined;
   },
 };
 
-const isDaemon = (pod: KubeObject): boolean => mapsAt(pod, "metadata.ownerReferences").some((owner) => owner["kind"] === "DaemonSet");
-const isMirror = (pod: KubeObject): boolean => pod.metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
-const LOOK_MS = 200;
-/** After a disruption budget has refused. */
-const REFUSED_MS = 5000;
-
-async function evict(session: Session, pod: KubeObject, deadline: number): Promise<void> {
-  const pods = await session.discovery.resolve("pods");
-  const [namespace, name] = [namespaceOf(pod), nameOf(pod)];
-  const body = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace } };
-  const failure = `error when evicting pods/"${name}" -n "${namespace}"`;
-  for (;;) {
-    session.print(`evicting pod ${namespace}/${name}\n`);
-    if (Date.now() > deadline) throw new KubectlError(`${failure}: global timeout reached: ${formatDuration(session.flags.durationMs("timeout") * 1e6)}`);
-    try {
-      await session.client.send("POST", pathOf(pods, namespace, name, "eviction"), { body });
-      break;
-    } catch (error) {
-      if (isReason(error, "NotFound")) break;
-      if (!isReason(error, "TooManyRequests")) throw error;
-      session.warn(`${failure} (will retry after 5s): ${(error as Error).message}\n`);
-      await pause(REFUSED_MS, undefined, { signal: session.io.signal });
-    }
-  }
-  await untilGone(session, pod, deadline);
-  session.print(`pod/${name} evicted\n`);
+/** Those of --port, or all that the object has. */
+function exposedPorts({ flags }: Session, { mapping: { kind }, object }: Info): Json[] {
+  const containers = mapsAt(object, `${kind === "Pod" ? "spec" : "spec.template.spec"}.containers`);
+  const own = (kind === "Service" ? mapsAt(object, "spec.ports") : containers.flatMap((one) => mapsAt(one, "ports"))).map((one) => ({
+    port: Number(one["containerPort"] ?? one["port"]),
+    protocol: textAt(one, "protocol"),
+  }));
+  const wanted =
+    flags.string("port") === ""
+      ? own
+      : [own.find(({ port }) => port === portOf(flags.string("port"))) ?? { port: portOf(flags.string("port")), protocol: "TCP" }];
+  if (wanted.length === 0 && flags.string("cluster-ip") !== "None") throw new KubectlError("couldn't find port via --port flag or introspection");
+  return wanted.map(({ port, protocol }, index) =>
+    filled({
+      name: wanted.length > 1 && `port-${index + 1}`,
+      port,
+      protocol: flags.string("protocol") || protocol,
+      targetPort: numberOrName(flags.string("target-port")) || port,
+    }),
+  );
 }
-
-/** Without asking any budget. */
-async function remove(session: Session, pod: KubeObject, deadline: number): Promise<void> {
-  await session.client.send("DELETE", pathOf(await session.discovery.resolve("pods"), namespaceOf(pod), nameOf(pod)), {}).catch((error: unknown) => {
-    if (!isReason(error, "NotFound")) throw error;
-  });
-  await untilGone(session, pod, deadline);
-  session.print(`pod/${nameOf(pod)} deleted\n`);
-}
-
-async function untilGone(session: Session, pod: KubeObject, deadline: number): Promise<void> {
-  const pods = await session.discovery.resolve("pods");
-  const [namespace, name] = [namespaceOf(pod), nameOf(pod)];
-  for (;;) {
-    try {
-      const there = await session.client.get(pathOf(pods, namespace, name));
-      if (textAt(there, "metadata.uid") !== pod.metadata.uid) break;
-    } catch (error) {
-      if (isReason(error, "NotFound")) break;
-      throw error;
-    }
-    if (Date.now() > deadline) throw new KubectlError(`error when waiting for pod "${name}" in namespace "${namespace}" to terminate: global timeout reached`);
-    await pause(LOOK_MS, undefined, { signal: session.io.signal });
-  }
-}
-
-const drain: KubectlCommand = {
-  name: "drain",
-  use: "NODE",
-  short: "Drive all pods off a node, ahead of maintenance",
-  flags: [
-    DRY_RUN_FLAG,
-    SELECTOR_FLAG,
-    flag.bool("ignore-daemonsets", "leave pods of daemon sets"),
-    flag.bool("force", "also pods that nobody makes again"),
-    flag.bool("delete-emptydir-data", "also pods whose data is lost with them"),
-    flag.int("grace-period", -1, "seconds that each is given to end"),
-    flag.duration("timeout", "0s", "how long to wait"),
-    flag.string("pod-selector", "only pods with these labels"),
-    flag.bool("disable-eviction", "delete rather than evict"),
-  ],
-  run: async (session) => {
-    const { flags, args } = session;
-    const [node] = args;
-    if (node === undefined) throw session.usage("USAGE: drain NODE [flags]");
-    const { infos, errors } = await infosOf(session, ["nodes", node.replace(/^nodes?\//, "")]);
-    throwAll(errors);
-    const info = infos[0]!;
-    const already = mapAt(info.object, "spec")["unschedulable"] === true;
-    if (!already && dryRunOf(session) === "none") await patch(session, info, "strategic", { spec: { unschedulable: true } });
-    session.print(`node/${info.name} ${already ? "already " : ""}cordoned\n`);
-    const pods = await listAll(session, await session.discovery.resolve("pods"), "", {
-      fieldSelector: `spec.nodeName=${info.name}`,
-      selector: flags.string("pod-selector"),
-    });
-    const named = (list: readonly KubeObject[]): string => list.map((pod) => `${namespaceOf(pod)}/${nameOf(pod)}`).join(", ");
-    const running = pods.filter((pod) => !isMirror(pod) && !["Succeeded", "Failed"].includes(textAt(pod, "status.phase")));
-    const daemons = running.filter(isDaemon);
-    const alone = running.filter((pod) => !mapsAt(pod, "metadata.ownerReferences").some((owner) => owner["controller"] === true));
-    const problems = [
-      ...(daemons.length > 0 && !flags.bool("ignore-daemonsets")
-        ? [`cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore): ${named(daemons)}`]
-        : []),
-      ...(alone.length > 0 && !flags.bool("force") ? [`cannot delete Pods that declare no controller (use --force to override): ${named(alone)}`] : []),
-    ];
-    if (problems.length > 0)
-      throw new KubectlError(
-        `unable to drain node "${info.name}" due to error: ${problems.length > 1 ? `[${problems.join(", ")}]` : problems[0]!}, continuing command...\nThere are pending nodes to be drained:\n ${info.name}\n${problems.join("\n")}`,
-      );
-    const warnings = [
-      ...(daemons.length > 0 ? [`ignoring DaemonSet-managed Pods: ${named(daemons)}`] : []),
-      ...(alone.length > 0 ? [`deleting Pods that declare no controller: ${named(alone)}`] : []),
-    ];
-    if (warnings.length > 0) session.warn(`Warning: ${warnings.join("; ")}\n`);
-    const wait = flags.durationMs("timeout");
-    const deadline = wait > 0 ? Date.now() + wait : Number.POSITIVE_INFINITY;
-    const sendAway = flags.bool("disable-eviction") ? remove : evict;
-    const leaving = dryRunOf(session) === "none" ? running.filter((pod) => !daemons.includes(pod)) : [];
-    // all of them come to their end, so that none goes on asking behind the prompt
-    for (const end of await Promise.allSettled(leaving.map((pod) => sendAway(session, pod, deadline)))) if (end.status === "rejected") throw end.reason;
-    session.print(`node/${info.name} drained\n`);
-    return undefined;
-  },
-};
 
 const expose: KubectlCommand = {
   name: "expose",
@@ -205,52 +143,39 @@ const expose: KubectlCommand = {
   short: "Make a service for a pod, deployment or replica set",
   flags: [
     ...FILE_FLAGS,
-    ...OUTPUT_FLAGS,
-    DRY_RUN_FLAG,
+    ...MAKING_FLAGS,
     manager("kubectl-expose"),
     flag.string("port", "the service's port"),
     flag.string("target-port", "the pods' port"),
     flag.string("name", "the service's name"),
     flag.string("type", "ClusterIP, NodePort or LoadBalancer"),
-    flag.string("protocol", "TCP or UDP", { default: "TCP" }),
+    flag.string("protocol", "TCP or UDP"),
     flag.string("selector", "which pods"),
+    flag.string("labels", "the service's labels", { shorthand: "l" }),
+    flag.string("external-ip", "an address outside by which it is reached"),
+    flag.string("session-affinity", "None or ClientIP"),
     flag.string("cluster-ip", "the service's address"),
   ],
   run: async (session) => {
     const { flags } = session;
-    const { infos, errors } = await infosOf(session, session.args, { filenames: flags.strings("filename"), live: true });
+    const { infos, errors } = await meant(session, session.args, { selector: "" });
     throwAll(errors);
-    const print = resultPrinter(session);
-    const mapping = await session.discovery.resolve("services");
+    const make = maker(session, "exposed");
+    const pairs = (name: string): Json | undefined => (flags.string(name) === "" ? undefined : pairsOf(flags.string(name).split(",")));
     for (const info of infos) {
       const { kind } = info.mapping;
       if (!["Pod", "Deployment", "ReplicaSet", "ReplicationController", "Service"].includes(kind)) throw new KubectlError(`cannot expose a ${kind}`);
-      const selector =
-        flags.string("selector") !== ""
-          ? pairsOf(flags.string("selector"))
-          : kind === "Pod"
-            ? (info.object.metadata.labels ?? {})
-            : mapAt(info.object, kind === "Service" || kind === "ReplicationController" ? "spec.selector" : "spec.selector.matchLabels");
-      const open = mapsAt(info.object, `${kind === "Pod" ? "spec" : "spec.template.spec"}.containers`)
-        .flatMap((one) => mapsAt(one, "ports"))
-        .map((one) => textAt(one, "containerPort"));
-      const port = flags.string("port") || open[0];
-      if (port === undefined) throw new KubectlError(`couldn't find port via --port flag or introspection\nSee 'kubectl expose -h' for help and examples`);
-      const number = (text: string): number | string => (/^\d+$/.test(text) ? Number(text) : text);
-      const metadata = {
-        creationTimestamp: null,
-        ...(info.object.metadata.labels === undefined ? {} : { labels: info.object.metadata.labels }),
-        name: flags.string("name") || info.name,
-        namespace: info.namespace,
-      };
+      const path = kind === "Pod" ? "metadata.labels" : info.mapping.group === "" ? "spec.selector" : "spec.selector.matchLabels";
+      const metadata = metadataOf(session, { name: flags.string("name") || info.name, labels: pairs("labels") ?? info.object.metadata.labels });
       const spec = {
-        ports: [{ port: Number(port), protocol: flags.string("protocol"), targetPort: number(flags.string("target-port") || port) }],
-        selector,
-        ...(flags.string("type") === "" ? {} : { type: flags.string("type") }),
-        ...(flags.string("cluster-ip") === "" ? {} : { clusterIP: flags.string("cluster-ip") }),
+        ports: exposedPorts(session, info),
+        selector: pairs("selector") ?? mapAt(info.object, path),
+        type: flags.string("type"),
+        clusterIP: flags.string("cluster-ip"),
+        externalIPs: flags.string("external-ip") && [flags.string("external-ip")],
+        sessionAffinity: flags.string("session-affinity"),
       };
-      const service = { apiVersion: "v1", kind: "Service", metadata, spec, status: { loadBalancer: {} } };
-      print(mapping, dryRunOf(session) === "client" ? service : await create(session, mapping, info.namespace, service), "exposed");
+      await make(overridden(session, serviceOf(metadata, spec)), info.namespace);
     }
     return undefined;
   },
@@ -262,13 +187,16 @@ async function noMetrics(session: Session): Promise<undefined> {
   throw new KubectlError("Metrics API not available");
 }
 
+const TOP_FLAGS = [SELECTOR_FLAG, flag.string("sort-by", "cpu or memory"), flag.bool("no-headers", "no headers")];
+const POD_FLAGS = [...TOP_FLAGS, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, flag.bool("containers", "each container"), flag.bool("sum", "and their sum")];
+
 const top: KubectlCommand = {
   name: "top",
   short: "Show what nodes or pods use",
   commands: [
-    { name: "node", aliases: ["nodes", "no"], short: "Show what nodes use", run: noMetrics },
-    { name: "pod", aliases: ["pods", "po"], short: "Show what pods use", run: noMetrics },
+    { name: "node", aliases: ["nodes", "no"], short: "Show what nodes use", flags: TOP_FLAGS, run: noMetrics },
+    { name: "pod", aliases: ["pods", "po"], short: "Show what pods use", flags: POD_FLAGS, run: noMetrics },
   ],
 };
 
-export const podCommands: readonly KubectlCommand[] = [run, expose, drain, top];
+export const podCommands: readonly KubectlCommand[] = [run, expose, top];

@@ -6,7 +6,8 @@ import { describeTemplate } from "../describers/pod.ts";
 import { KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { isObject, type Json, type KubeObject, mapAt, mapsAt, numberAt, textAt, withAt } from "../objects/json.ts";
-import { infosOf, listAll } from "../objects/targets.ts";
+import { listAll, meant } from "../objects/targets.ts";
+import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import { FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
 import { patch } from "./write.ts";
@@ -37,14 +38,9 @@ async function revisionsOf(session: Session, { object, namespace, mapping }: Inf
     .sort((a, b) => a.number - b.number);
 }
 
-async function meant(session: Session): Promise<readonly Info[]> {
+async function rolling(session: Session): Promise<readonly Info[]> {
   if (session.args.length === 0 && session.flags.strings("filename").length === 0) throw new KubectlError("required resource not specified");
-  const { infos, errors } = await infosOf(session, session.args, {
-    filenames: session.flags.strings("filename"),
-    selector: session.flags.string("selector"),
-    live: true,
-    namesNeeded: false,
-  });
+  const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
   throwAll(errors);
   return infos;
 }
@@ -55,9 +51,13 @@ const history: KubectlCommand = {
   short: "Show earlier revisions",
   flags: [...FILE_FLAGS, SELECTOR_FLAG, flag.int("revision", 0, "this one in detail")],
   run: async (session) => {
-    for (const info of await meant(session)) {
+    for (const info of await rolling(session)) {
       const revisions = await revisionsOf(session, info);
       const one = session.flags.int("revision");
+      if (revisions.length === 0) {
+        session.print(`${objectName(info.mapping, info.name)} ${one > 0 ? `with revision #${one}` : ""}\nNo rollout history found.\n`);
+        continue;
+      }
       if (one > 0) {
         const found = revisions.find(({ number }) => number === one);
         if (found === undefined) throw new KubectlError(`unable to find the specified revision`);
@@ -80,9 +80,9 @@ const undo: KubectlCommand = {
   name: "undo",
   use: "(TYPE NAME | TYPE/NAME)",
   short: "Go back to an earlier revision",
-  flags: [...FILE_FLAGS, SELECTOR_FLAG, flag.int("to-revision", 0, "which; 0 is the one before")],
+  flags: [...FILE_FLAGS, SELECTOR_FLAG, DRY_RUN_FLAG, flag.int("to-revision", 0, "which; 0 is the one before")],
   run: async (session) => {
-    for (const info of await meant(session)) {
+    for (const info of await rolling(session)) {
       const to = session.flags.int("to-revision");
       const revisions = await revisionsOf(session, info);
       const found = to > 0 ? revisions.find(({ number }) => number === to) : revisions.at(-2);
@@ -95,13 +95,17 @@ const undo: KubectlCommand = {
               : "no last revision to roll back to",
         );
       const body = [{ op: "replace", path: "/spec/template", value: withAt(found.template, ["metadata", "labels", "pod-template-hash"], undefined) }];
+      if (dryRunOf(session) === "client") {
+        const page = new Page();
+        describeTemplate(page, found.template);
+        resultPrinter(session)(info.mapping, info.object, page.text);
+        continue;
+      }
       if (isObject(info.object["spec"]) && info.object["spec"]["paused"] === true)
         throw new KubectlError(`cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again`);
       const after = await patch(session, info, "json", body, { fieldManager: "kubectl-rollout" });
       const same = textAt(after, "metadata.generation") === textAt(info.object, "metadata.generation");
-      session.print(
-        `${objectName(info.mapping, info.name)} ${same ? `skipped rollback (current template already matches revision ${found.number})` : "rolled back"}\n`,
-      );
+      resultPrinter(session)(info.mapping, after, same ? `skipped rollback (current template already matches revision ${found.number})` : "rolled back");
     }
     return undefined;
   },
@@ -113,14 +117,13 @@ function paused(name: "pause" | "resume", done: string): KubectlCommand {
     name,
     use: "RESOURCE",
     short: wanted ? "Carry no changes out until it is resumed" : "Carry changes out again",
-    flags: [...FILE_FLAGS, SELECTOR_FLAG],
+    flags: [...FILE_FLAGS, SELECTOR_FLAG, ...OUTPUT_FLAGS],
     run: async (session) => {
-      for (const info of await meant(session)) {
+      for (const info of await rolling(session)) {
         const there = mapAt(info.object, "spec")["paused"] === true;
         if (there === wanted)
           throw new KubectlError(`${info.mapping.plural}.${info.mapping.group} "${info.name}" is ${wanted ? "already paused" : "not paused"}`);
-        await patch(session, info, "strategic", { spec: { paused: wanted ? true : null } });
-        session.print(`${objectName(info.mapping, info.name)} ${done}\n`);
+        resultPrinter(session)(info.mapping, await patch(session, info, "strategic", { spec: { paused: wanted ? true : null } }), done);
       }
       return undefined;
     },

@@ -1,14 +1,15 @@
 /** `kubectl rollout status|restart` and `kubectl wait`: what becomes of a change. */
+import { setTimeout as pause } from "node:timers/promises";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf, qualified } from "../connection/discovery.ts";
 import { isReason, KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
-import { type Json, mapsAt, numberAt, textAt } from "../objects/json.ts";
-import { infosOf } from "../objects/targets.ts";
+import { at, type Json, mapsAt, numberAt, textAt } from "../objects/json.ts";
+import { meant } from "../objects/targets.ts";
 import { JsonPath, relaxed } from "../output/jsonpath.ts";
 import { OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
-import { ALL_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
+import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
 import { rollbackCommands } from "./rollback.ts";
 import { patch } from "./write.ts";
 
@@ -108,12 +109,9 @@ export const rollout: KubectlCommand = {
       ],
       run: async (session) => {
         if (session.args.length === 0 && session.flags.strings("filename").length === 0) throw new KubectlError("required resource not specified");
-        const { infos, errors } = await infosOf(session, session.args, {
-          filenames: session.flags.strings("filename"),
-          selector: session.flags.string("selector"),
-          live: true,
-        });
+        const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
         throwAll(errors);
+        if (infos.length === 0) session.warn(`No resources found in ${session.namespace} namespace.\n`);
         for (const info of infos) {
           const look = STATUS[info.mapping.kind];
           if (look === undefined) throw new KubectlError(`no status viewer has been implemented for ${info.mapping.kind}`);
@@ -131,27 +129,25 @@ export const rollout: KubectlCommand = {
       name: "restart",
       use: "RESOURCE",
       short: "Start all pods of a deployment, daemon set or stateful set anew, as if its template had changed",
-      flags: [...FILE_FLAGS, SELECTOR_FLAG],
+      flags: [...FILE_FLAGS, SELECTOR_FLAG, ...OUTPUT_FLAGS],
       run: async (session) => {
         if (session.args.length === 0 && session.flags.strings("filename").length === 0) throw new KubectlError("required resource not specified");
-        const { infos, errors } = await infosOf(session, session.args, {
-          filenames: session.flags.strings("filename"),
-          selector: session.flags.string("selector"),
-          live: true,
-          namesNeeded: false,
-        });
-        const at = new Date().toISOString().replace(/\.\d+Z$/, "Z");
+        const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
+        const print = resultPrinter(session);
+        const now = new Date().toISOString().replace(/\.\d+Z$/, "Z");
         for (const info of infos) {
           if (!["Deployment", "DaemonSet", "StatefulSet"].includes(info.mapping.kind))
             throw new KubectlError(`${qualified(info.mapping)} "${info.name}" restarting is not supported`);
-          await patch(
+          if (at(info.object, "spec.paused") === true)
+            throw new KubectlError(`${qualified(info.mapping)} "${info.name}" can't restart paused deployment (run rollout resume first)`);
+          const after = await patch(
             session,
             info,
             "strategic",
-            { spec: { template: { metadata: { annotations: { "kubectl.kubernetes.io/restartedAt": at } } } } },
+            { spec: { template: { metadata: { annotations: { "kubectl.kubernetes.io/restartedAt": now } } } } },
             { fieldManager: "kubectl-rollout" },
           );
-          session.print(`${qualified(info.mapping, info.mapping.singular)}/${info.name} restarted\n`);
+          print(info.mapping, after, "restarted");
         }
         throwAll(errors);
         return undefined;
@@ -160,28 +156,42 @@ export const rollout: KubectlCommand = {
   ],
 };
 
+const LOOK_MS = 500;
+
 export const wait: KubectlCommand = {
   name: "wait",
-  use: "([-f FILENAME] | resource.group/resource.name) --for=(delete|condition=NAME[=VALUE]|jsonpath='{PATH}'=VALUE)",
+  use: "([-f FILENAME] | resource.group/resource.name) --for=(create|delete|condition=NAME[=VALUE]|jsonpath='{PATH}'=VALUE)",
   short: "Wait until objects are so",
-  flags: [...FILE_FLAGS, SELECTOR_FLAG, ALL_FLAG, flag.string("for", "what to wait for"), flag.duration("timeout", "30s", "how long"), ...OUTPUT_FLAGS],
+  flags: [
+    ...FILE_FLAGS,
+    SELECTOR_FLAG,
+    FIELD_SELECTOR_FLAG,
+    ALL_FLAG,
+    ALL_NAMESPACES_FLAG,
+    flag.string("for", "what to wait for"),
+    flag.duration("timeout", "30s", "how long"),
+    ...OUTPUT_FLAGS,
+  ],
   run: async (session) => {
     const wanted = session.flags.string("for");
     const condition = /^condition=([^=]+)(?:=(.+))?$/.exec(wanted);
     const path = /^jsonpath=(\{.*?\}|[^=]+)(?:=(.+))?$/s.exec(wanted);
-    if (wanted !== "delete" && condition === null && path === null) throw new KubectlError(`unrecognized condition: ${JSON.stringify(wanted)}`);
-    const { infos, errors } = await infosOf(session, session.args, {
-      filenames: session.flags.strings("filename"),
-      selector: session.flags.string("selector"),
-      all: session.flags.bool("all"),
-      live: true,
-      ignoreNotFound: wanted === "delete",
-    });
+    const isAboutBeing = wanted === "create" || wanted === "delete";
+    if (!isAboutBeing && condition === null && path === null) throw new KubectlError(`unrecognized condition: ${JSON.stringify(wanted)}`);
+    const timeoutMs = session.flags.durationMs("timeout");
+    const deadline = Date.now() + timeoutMs;
+    const look = (): ReturnType<typeof meant> => meant(session, session.args, { ignoreNotFound: isAboutBeing });
+    let { infos, errors } = await look();
+    while (wanted === "create" && infos.length === 0 && errors.length === 0) {
+      if (Date.now() >= deadline) throw new KubectlError("timed out waiting for the condition");
+      await pause(LOOK_MS, undefined, { signal: session.io.signal });
+      ({ infos, errors } = await look());
+    }
     throwAll(errors);
     if (infos.length === 0 && wanted !== "delete") throw new KubectlError("no matching resources found");
     const template = path === null ? undefined : new JsonPath(relaxed(path[1]!));
     const met = (object: Json | undefined): boolean => {
-      if (wanted === "delete") return object === undefined;
+      if (isAboutBeing) return (object === undefined) === (wanted === "delete");
       if (object === undefined) return false;
       if (condition !== null) {
         const found = mapsAt(object, "status.conditions").find((one) => String(one["type"]).toLowerCase() === condition[1]!.toLowerCase());
@@ -192,8 +202,10 @@ export const wait: KubectlCommand = {
     };
     const print = resultPrinter(session);
     for (const info of infos) {
-      await until(session, info, session.flags.durationMs("timeout"), met);
-      print(info.mapping, info.object, wanted === "delete" ? "deleted" : "condition met");
+      // 0 looks once, where it means for ever to `rollout status`
+      if (timeoutMs === 0 && !met(info.object)) throw new KubectlError(`condition not met for ${info.mapping.plural}/${info.name}`);
+      await until(session, info, timeoutMs, met);
+      print(info.mapping, info.object, "condition met");
     }
     return undefined;
   },

@@ -18,7 +18,7 @@ function diffMap(last: Json, wanted: Json, live: Json, schema: Schema | undefine
     const own = fieldOf(schema, name);
     const there = live[name];
     if (value === null) {
-      if (there !== undefined) patch[name] = null;
+      if (there !== undefined && there !== null) patch[name] = null;
     } else if (isObject(value) && isObject(there)) {
       const before = last[name];
       const inner = diffMap(isObject(before) ? before : {}, value, there, own);

@@ -1,9 +1,12 @@
 /** Requests that change objects, as the verbs send them: patches by content type, creation, and what a dry run adds. */
 import { type Mapping, pathOf } from "../connection/discovery.ts";
+import { KubectlError } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import type { KubeObject } from "../objects/json.ts";
 import { dryRunOf } from "../output/printer.ts";
 import type { Session } from "../session.ts";
+import { recorded } from "./last-applied.ts";
+import { threeWayPatch } from "./three-way-patch.ts";
 
 export type PatchKind = "json" | "merge" | "strategic" | "apply";
 const CONTENT: Readonly<Record<PatchKind, string>> = {
@@ -14,14 +17,29 @@ const CONTENT: Readonly<Record<PatchKind, string>> = {
 };
 
 export function writeQuery(session: Session): Record<string, string | undefined> {
-  const dry = session.flags.has("dry-run") ? dryRunOf(session) : "none";
   return {
     fieldManager: session.flags.has("field-manager") ? session.flags.string("field-manager") : undefined,
-    dryRun: dry === "server" ? "All" : undefined,
+    dryRun: dryRunOf(session) === "server" ? "All" : undefined,
   };
 }
 
-/** A merge patch that works for any type, built in or not. */
+const VALIDATION: Readonly<Record<string, string>> = { strict: "Strict", true: "Strict", warn: "Warn", ignore: "Ignore", false: "Ignore" };
+
+/** What the server is to do about fields that it does not know. */
+export function validationOf({ flags }: Session): string {
+  const asked = flags.has("validate") ? flags.string("validate") : "strict";
+  if (!Object.hasOwn(VALIDATION, asked))
+    throw new KubectlError(`invalid - validate option "${asked}"; must be one of: strict (or true), warn, ignore (or false)`);
+  return VALIDATION[asked]!;
+}
+
+/** Has the server make an object what `wanted` is, by a patch of what differs; a dry run on this side only says so. @returns undefined where nothing does */
+export async function change(session: Session, info: Info, wanted: KubeObject): Promise<KubeObject | undefined> {
+  const made = threeWayPatch(info.object, recorded(session, wanted), info.object);
+  if (Object.keys(made.patch).length === 0) return undefined;
+  return dryRunOf(session) === "client" ? wanted : patch(session, info, made.kind, made.patch);
+}
+
 export function patch(
   session: Session,
   { mapping, namespace, name }: Pick<Info, "mapping" | "namespace" | "name">,
@@ -46,6 +64,6 @@ export function create(
 ): Promise<KubeObject> {
   return session.client.send<KubeObject>("POST", pathOf(mapping, namespace), {
     body: object,
-    query: { ...writeQuery(session), fieldValidation: "Strict", ...more },
+    query: { ...writeQuery(session), fieldValidation: validationOf(session), ...more },
   });
 }

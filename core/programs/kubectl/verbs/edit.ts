@@ -1,0 +1,79 @@
+/** `kubectl edit`: an object goes to the editor and back, until the server takes it. */
+import { parse } from "yaml";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
+import type { KubectlCommand } from "../command.ts";
+import { KubectlError, StatusError, throwAll } from "../failures.ts";
+import { isObject, withAt } from "../objects/json.ts";
+import { meant } from "../objects/targets.ts";
+import { OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
+import { yamlText } from "../output/yaml.ts";
+import { FILE_FLAGS, manager, RECORD_FLAG, VALIDATE_FLAG } from "./flags.ts";
+import { recorded } from "./last-applied.ts";
+import { threeWayPatch } from "./three-way-patch.ts";
+import { patch, validationOf } from "./write.ts";
+
+const HEAD =
+  "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant failures.\n#\n";
+
+export const edit: KubectlCommand = {
+  name: "edit",
+  use: "(TYPE NAME | -f FILENAME)",
+  short: "Edit an object of the server in the editor",
+  flags: [...FILE_FLAGS, ...OUTPUT_FLAGS, manager("kubectl-edit"), RECORD_FLAG, VALIDATE_FLAG],
+  run: async (session) => {
+    const { io } = session;
+    const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
+    throwAll(errors);
+    if (infos.length === 0) throw new KubectlError("edit cancelled, no objects found");
+    if (io.spawn === undefined) throw new KubectlError("there is no shell here to run an editor in");
+    for (const info of infos) {
+      const name = `/tmp/kubectl-edit-${process.pid}${Date.now() % 1e6}.yaml`;
+      const real = io.path(name);
+      const clean = withAt(info.object, ["metadata", "managedFields"], undefined);
+      const original = yamlText(clean);
+      let head = HEAD;
+      let text = original;
+      for (;;) {
+        writeFileSync(real, head + text);
+        const editor = io.env["KUBE_EDITOR"] ?? io.env["EDITOR"] ?? "vi";
+        const code = await io.spawn(["bash", "-c", `${editor} ${name}`], {});
+        const edited = existsSync(real) ? readFileSync(real, "utf8") : "";
+        if (code !== 0) throw new KubectlError(`there was a problem with the editor ${JSON.stringify(editor)}`);
+        const plain = edited
+          .split("\n")
+          .filter((line) => !line.startsWith("#"))
+          .join("\n");
+        if (plain.trim() === "" || plain === text) {
+          session.warn(
+            plain.trim() === ""
+              ? "Edit cancelled, saved file was empty.\n"
+              : head === HEAD
+                ? "Edit cancelled, no changes made.\n"
+                : "Edit cancelled, no valid changes were saved.\n",
+          );
+          rmSync(real, { force: true });
+          return head === HEAD ? undefined : 1;
+        }
+        text = plain;
+        try {
+          const wanted: unknown = parse(plain);
+          if (!isObject(wanted)) throw new KubectlError("the edited file is no object");
+          const made = threeWayPatch(clean, recorded(session, wanted), clean);
+          const after = await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) });
+          resultPrinter(session)(info.mapping, after, "edited");
+          rmSync(real, { force: true });
+          break;
+        } catch (error) {
+          if (!(error instanceof Error)) throw error;
+          const why = error instanceof StatusError || error instanceof KubectlError || error.name.startsWith("YAML") ? error.message : undefined;
+          if (why === undefined) throw error;
+          head = `${HEAD}# ${info.mapping.plural} "${info.name}" was not valid:\n${why
+            .split("\n")
+            .map((line) => `# * ${line}\n`)
+            .join("")}#\n`;
+        }
+      }
+    }
+    return undefined;
+  },
+};

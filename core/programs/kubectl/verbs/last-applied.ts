@@ -1,0 +1,31 @@
+/** What kubectl notes on objects: what was applied last, and the line that changed them. */
+import { goJson, type Json, type KubeObject, sorted, withAt } from "../objects/json.ts";
+import type { Session } from "../session.ts";
+
+export const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
+/** The object with itself, as it is written, in its annotation. */
+export function annotated(object: KubeObject): KubeObject {
+  const annotations = { ...(object.metadata.annotations ?? {}) };
+  delete annotations[LAST_APPLIED];
+  const plain = withAt(object, ["metadata", "annotations"], annotations);
+  return withAt(plain, ["metadata", "annotations"], { ...annotations, [LAST_APPLIED]: `${goJson(sorted(plain))}\n` });
+}
+
+const isSet = ({ flags }: Session, name: string): boolean => flags.has(name) && flags.bool(name);
+
+/** An object, or a patch that merges, as --record wants it. */
+export function recorded<T extends Json>(session: Session, object: T): T {
+  if (!isSet(session, "record")) return object;
+  const { command, args, flags } = session;
+  const given = [...flags.names()]
+    .filter((name) => flags.changed(name))
+    .map((name) => `--${name}=${/token|password/.test(name) ? "CLASSIFIED" : String(flags.string(name) as unknown)}`);
+  return withAt(object, ["metadata", "annotations", "kubernetes.io/change-cause"], [command, ...args, ...given].join(" "));
+}
+
+/** As --record and --save-config want it. */
+export function saved(session: Session, object: KubeObject): KubeObject {
+  const noted = recorded(session, object);
+  return isSet(session, "save-config") ? annotated(noted) : noted;
+}

@@ -1,0 +1,64 @@
+/**
+ * Our own kubectl beside the real one, each with an API server of its own on which nothing else happens: the lines of typed-lines.txt
+ * must print the same, end alike, and leave the same objects and kubeconfig behind.
+ */
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { sorted } from "../../core/programs/kubectl/objects/json.ts";
+import { ApiServer, type Said, timeless } from "./api-server.ts";
+import { NO_KUBECTL, realKubectls } from "./real-kubectl.ts";
+
+const kubectl = realKubectls.find(({ minor }) => minor === 32);
+const lines = readFileSync(join(import.meta.dirname, "typed-lines.txt"), "utf8")
+  .split("\n")
+  .filter((line) => /^\w/.test(line));
+const KINDS = "nodes,pods,services,configmaps,secrets,deployments,cronjobs,rolebindings,hpa";
+
+const wordsOf = (line: string): string[] => line.match(/(?:'[^']*'|\S)+/g)!.map((word) => word.replaceAll("'", ""));
+
+/** Without what each server has of its own. */
+const steady = (server: ApiServer, said: Said): string =>
+  timeless(said)
+    // the real one writes the fields of what it makes in the order of Go's types
+    .replace(/^\{\n[^]*^\}$|(?<=^ +)\{".*\}$/gm, (json) => JSON.stringify(sorted(JSON.parse(json))))
+    .replaceAll('"annotations":{},', "")
+    // a slip of 1.32, and an object in Go's own notation
+    .replaceAll("cannot delete cannot", "cannot")
+    .replace(/ Printing more information for debugging[^]*/, "\n")
+    .replace(/CLUSTER-IP +/, "CLUSTER-IP ")
+    .replace(/(resource version to be 1, was) \d+/, "$1")
+    .replaceAll(server.folder, "FOLDER")
+    .replace(/\d{4}-\d\d-\d\dT[\d:]+(Z|[+-][\d:]+)|[\da-f]{8}-[\da-f-]{27}|127\.0\.0\.1:\d+|10\.96\.\d+\.\d+ *|kube-api-access-\w+/g, "…");
+
+async function left(server: ApiServer): Promise<string[]> {
+  const config = join(server.folder, "new");
+  const objects = steady(server, await server.own(["get", KINDS, "--field-selector=metadata.name!=kubernetes", "-o", "yaml"]));
+  return [...objects.split(/^- /m), existsSync(config) ? readFileSync(config, "utf8").replaceAll(server.folder, "FOLDER") : ""];
+}
+
+describe.skipIf(kubectl === undefined)("our own kubectl does what the real one does (KUBECTL: one of version 1.32)", () => {
+  const servers = [new ApiServer(kubectl ?? NO_KUBECTL), new ApiServer(kubectl ?? NO_KUBECTL)] as const;
+  const [real, own] = servers;
+  beforeAll(async () => {
+    for (const { folder } of servers) {
+      cpSync(join(import.meta.dirname, "typed"), folder, { recursive: true });
+      writeFileSync(join(folder, "ca.der"), Buffer.of(0x30, 0x82, 0xff));
+    }
+    await Promise.all(servers.map((server) => server.serve("--quorum-lab-controllers=false")));
+  });
+  afterAll(() => Promise.all(servers.map((server) => server.close())));
+
+  let before: readonly string[][] = [[], []];
+  it.each(lines)("%s", async (line) => {
+    const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);
+    const after = await Promise.all(servers.map(left));
+    // only what this line changed, so that one that fails does not fail all behind it
+    const [wanted, changed] = after.map((objects, side) => [
+      ...before[side]!.filter((one) => !objects.includes(one)).map((one) => /^ {4}name: .*/m.exec(one)?.[0]),
+      ...objects.filter((one) => !before[side]!.includes(one)),
+    ]);
+    before = after;
+    expect([steady(own, ours), ours.code, ...changed!].join("\n")).toBe([steady(real, theirs), theirs.code, ...wanted!].join("\n"));
+  });
+});
