@@ -143,10 +143,11 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
 
     it("scales, updates and rolls back", async () => {
       await run("-n", "shop", "scale", "deploy/web", "--replicas=3");
-      await run("-n", "shop", "set", "image", "deploy/web", "nginx=nginx:1.26");
+      await run("-n", "shop", "set", "image", "deploy/web", "nginx=nginx:1.26", "--record");
       await run("-n", "shop", "rollout", "status", "deploy/web");
       await run("-n", "shop", "rollout", "undo", "deploy/web");
       await run("-n", "shop", "rollout", "status", "deploy/web");
+      expect(await run("-n", "shop", "rollout", "history", "deploy/web")).toMatch(/^2 +kubectl\S* set image .*\n3 +<none>$/m);
       expect(await run("-n", "shop", "get", "deploy", "web", "-o", "jsonpath={.spec.replicas} {.spec.template.spec.containers[0].image}")).toBe("3 nginx:1.25");
       expect(await run("-n", "shop", "describe", "deploy", "web")).toContain("ScalingReplicaSet");
     });

@@ -14,6 +14,12 @@ const availableOf = (set: KubeObject): number => numberAt(set, "status.available
 const sum = (sets: readonly KubeObject[], of: (set: KubeObject) => number): number => sets.reduce((all, set) => all + of(set), 0);
 const revisionOf = (object: KubeObject): number => Number(object.metadata.annotations?.[REVISION] ?? 0);
 
+/** The annotations of a deployment's newest set: by these `rollout history` knows the cause of each change. */
+function handedDown({ metadata }: KubeObject, revision: number): Record<string, string> {
+  const { "kubectl.kubernetes.io/last-applied-configuration": _, ...annotations } = metadata.annotations ?? {};
+  return { ...annotations, [REVISION]: String(revision) };
+}
+
 /** A template without the label that tells templates apart. */
 function bare(template: unknown): unknown {
   if (!isMap(template)) return template;
@@ -84,11 +90,11 @@ async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> 
     if (at(deployment, "spec.paused") === true) return;
     current = await newSet(cluster, deployment, newest + 1);
     if (current === undefined) return;
-  } else if (revisionOf(current) < newest) {
-    // an old template is the newest again: a rollback
-    current = (await annotate(cluster, "replicasets", current, newest + 1)) ?? current;
+  } else {
+    // where an old template is the newest again, it is a rollback
+    current = await annotate(cluster, "replicasets", current, handedDown(deployment, revisionOf(current) < newest ? newest + 1 : newest));
   }
-  if (revisionOf(deployment) !== revisionOf(current)) await annotate(cluster, "deployments", deployment, revisionOf(current));
+  await annotate(cluster, "deployments", deployment, { [REVISION]: String(revisionOf(current)) });
   const old = sets.filter(({ metadata }) => metadata.uid !== current.metadata.uid);
   const all = [current, ...old];
   for (const [uid, count] of nextScales(deployment, current, old)) {
@@ -123,7 +129,7 @@ async function newSet(cluster: Cluster, deployment: KubeObject, revision: number
       name: `${deployment.metadata.name!}-${hash}`,
       namespace: deployment.metadata.namespace!,
       labels: metadata.labels,
-      annotations: { [REVISION]: String(revision) },
+      annotations: handedDown(deployment, revision),
       ownerReferences: [ownerOf(deployment)],
     },
     spec: { replicas: 0, selector, template },
@@ -131,11 +137,13 @@ async function newSet(cluster: Cluster, deployment: KubeObject, revision: number
   return cluster.create("apps", "replicasets", set, NAME);
 }
 
-function annotate(cluster: Cluster, plural: "deployments" | "replicasets", object: KubeObject, revision: number): Promise<KubeObject | undefined> {
-  return cluster.change("apps", plural, object, "", NAME, (found) => ({
+async function annotate(cluster: Cluster, plural: "deployments" | "replicasets", object: KubeObject, wanted: Record<string, string>): Promise<KubeObject> {
+  if (Object.entries(wanted).every(([name, value]) => object.metadata.annotations?.[name] === value)) return object;
+  const changed = await cluster.change("apps", plural, object, "", NAME, (found) => ({
     ...found,
-    metadata: { ...found.metadata, annotations: { ...found.metadata.annotations, [REVISION]: String(revision) } },
+    metadata: { ...found.metadata, annotations: { ...found.metadata.annotations, ...wanted } },
   }));
+  return changed ?? object;
 }
 
 async function writeStatus(cluster: Cluster, deployment: KubeObject, current: KubeObject, all: readonly KubeObject[]): Promise<void> {

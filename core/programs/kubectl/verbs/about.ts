@@ -2,7 +2,7 @@
 import { flag, type KubectlCommand } from "../command.ts";
 import { apiVersionOf, type Mapping, qualified } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
-import { byText, textAt } from "../objects/json.ts";
+import { byText, mapAt, mapsAt, nameOf, textAt, textOf } from "../objects/json.ts";
 import { tableText } from "../output/tabwriter.ts";
 import { yamlText } from "../output/yaml.ts";
 
@@ -91,9 +91,16 @@ const clusterInfo: KubectlCommand = {
   short: "Say where the control plane is",
   run: async (session) => {
     await session.discovery.all();
-    session.print(
-      `Kubernetes control plane is running at ${session.target.server}\n\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n`,
-    );
+    const { server } = session.target;
+    const path = `/api/v1/namespaces/${session.namespaceGiven ? session.namespace : "kube-system"}/services`;
+    const services = mapsAt(await session.client.get(path, { query: { labelSelector: "kubernetes.io/cluster-service=true" } }), "items");
+    session.print(`Kubernetes control plane is running at ${server}\n`);
+    for (const service of services) {
+      const [name, port] = [nameOf(service), textAt(mapsAt(service, "spec.ports")[0], "name")];
+      const title = textOf(mapAt(service, "metadata.labels")["kubernetes.io/name"]) || name;
+      session.print(`${title} is running at ${server}${path}/${port === "https" ? "https:" : ""}${name}${port && `:${port}`}/proxy\n`);
+    }
+    session.print("\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n");
     return undefined;
   },
 };

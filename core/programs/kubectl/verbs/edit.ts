@@ -1,11 +1,11 @@
 /** `kubectl edit`: an object goes to the editor and back, until the server takes it. */
 import { parse } from "yaml";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
-import type { KubectlCommand } from "../command.ts";
+import { flag, type KubectlCommand } from "../command.ts";
+import { objectName } from "../connection/discovery.ts";
 import { KubectlError, StatusError, throwAll } from "../failures.ts";
-import { isObject, withAt } from "../objects/json.ts";
+import { goJson, isObject, sorted, withAt } from "../objects/json.ts";
 import { meant } from "../objects/targets.ts";
-import { OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import { yamlText } from "../output/yaml.ts";
 import { FILE_FLAGS, manager, RECORD_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { recorded } from "./last-applied.ts";
@@ -19,22 +19,29 @@ export const edit: KubectlCommand = {
   name: "edit",
   use: "(TYPE NAME | -f FILENAME)",
   short: "Edit an object of the server in the editor",
-  flags: [...FILE_FLAGS, ...OUTPUT_FLAGS, manager("kubectl-edit"), RECORD_FLAG, VALIDATE_FLAG],
+  flags: [
+    ...FILE_FLAGS,
+    flag.string("output", "the form in the editor: yaml or json", { shorthand: "o", default: "yaml" }),
+    manager("kubectl-edit"),
+    RECORD_FLAG,
+    VALIDATE_FLAG,
+  ],
   run: async (session) => {
     const { io } = session;
+    const form = session.flags.string("output");
+    if (form !== "yaml" && form !== "json") throw new KubectlError("the flag 'output' must be one of yaml|json");
     const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
     throwAll(errors);
     if (infos.length === 0) throw new KubectlError("edit cancelled, no objects found");
     if (io.spawn === undefined) throw new KubectlError("there is no shell here to run an editor in");
     for (const info of infos) {
-      const name = `/tmp/kubectl-edit-${process.pid}${Date.now() % 1e6}.yaml`;
+      const name = `/tmp/kubectl-edit-${process.pid}${Date.now() % 1e6}.${form}`;
       const real = io.path(name);
       const clean = withAt(info.object, ["metadata", "managedFields"], undefined);
-      const original = yamlText(clean);
       let head = HEAD;
-      let text = original;
+      let text = form === "json" ? `${goJson(sorted(clean), "    ")}\n` : yamlText(clean);
       for (;;) {
-        writeFileSync(real, head + text);
+        writeFileSync(real, form === "json" && head === HEAD ? text : head + text);
         const editor = io.env["KUBE_EDITOR"] ?? io.env["EDITOR"] ?? "vi";
         const code = await io.spawn(["bash", "-c", `${editor} ${name}`], {});
         const edited = existsSync(real) ? readFileSync(real, "utf8") : "";
@@ -59,8 +66,8 @@ export const edit: KubectlCommand = {
           const wanted: unknown = parse(plain);
           if (!isObject(wanted)) throw new KubectlError("the edited file is no object");
           const made = threeWayPatch(clean, recorded(session, wanted), clean);
-          const after = await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) });
-          resultPrinter(session)(info.mapping, after, "edited");
+          await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) });
+          session.print(`${objectName(info.mapping, info.name)} edited\n`);
           rmSync(real, { force: true });
           break;
         } catch (error) {

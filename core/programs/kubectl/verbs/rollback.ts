@@ -10,6 +10,7 @@ import { listAll, meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import { FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
+import { LAST_APPLIED } from "./last-applied.ts";
 import { patch } from "./write.ts";
 
 const REVISION = "deployment.kubernetes.io/revision";
@@ -17,7 +18,7 @@ const CAUSE = "kubernetes.io/change-cause";
 
 interface Revision {
   readonly number: number;
-  readonly cause: string;
+  readonly annotations: Readonly<Record<string, string>> | undefined;
   readonly template: Json;
 }
 
@@ -28,9 +29,10 @@ async function revisionsOf(session: Session, { object, namespace, mapping }: Inf
     throw new KubectlError(`no history viewer has been implemented for "${mapping.kind}${mapping.group === "" ? "" : `.${mapping.group}`}"`);
   const keepers = await listAll(session, await session.discovery.resolve(isDeployment ? "replicasets.apps" : "controllerrevisions.apps"), namespace);
   const revision = (keeper: KubeObject): Revision => {
-    const cause = keeper.metadata.annotations?.[CAUSE] ?? "<none>";
-    if (!isDeployment) return { number: numberAt(keeper, "revision"), cause, template: withAt(mapAt(keeper, "data.spec.template"), ["$patch"], undefined) };
-    return { number: Number(keeper.metadata.annotations?.[REVISION] ?? 0), cause, template: mapAt(keeper, "spec.template") };
+    const { annotations } = keeper.metadata;
+    if (!isDeployment)
+      return { number: numberAt(keeper, "revision"), annotations, template: withAt(mapAt(keeper, "data.spec.template"), ["$patch"], undefined) };
+    return { number: Number(annotations?.[REVISION] ?? 0), annotations, template: mapAt(keeper, "spec.template") };
   };
   return keepers
     .filter((keeper) => mapsAt(keeper, "metadata.ownerReferences").some((owner) => owner["uid"] === object.metadata.uid))
@@ -66,7 +68,7 @@ const history: KubectlCommand = {
         session.print(`${objectName(info.mapping, info.name)} with revision #${one}\n${page.text}\n`);
         continue;
       }
-      const rows = revisions.map(({ number, cause }) => [String(number), cause]);
+      const rows = revisions.map(({ number, annotations }) => [String(number), annotations?.[CAUSE] ?? "<none>"]);
       const width = 10;
       session.print(
         `${objectName(info.mapping, info.name)} \n${[["REVISION", "CHANGE-CAUSE"], ...rows].map(([number, cause]) => `${number!.padEnd(width)}${cause!}\n`).join("")}\n`,
@@ -75,6 +77,10 @@ const history: KubectlCommand = {
     return undefined;
   },
 };
+
+/** @param ofTools those that kubectl and the controller keep, or all the others */
+const notes = (annotations: Revision["annotations"], ofTools: boolean): Json =>
+  Object.fromEntries(Object.entries(annotations ?? {}).filter(([name]) => (name === LAST_APPLIED || name.startsWith("deployment.kubernetes.io/")) === ofTools));
 
 const undo: KubectlCommand = {
   name: "undo",
@@ -94,7 +100,13 @@ const undo: KubectlCommand = {
               ? `no rollout history found for deployment "${info.name}"`
               : "no last revision to roll back to",
         );
-      const body = [{ op: "replace", path: "/spec/template", value: withAt(found.template, ["metadata", "labels", "pod-template-hash"], undefined) }];
+      const body = [
+        { op: "replace", path: "/spec/template", value: withAt(found.template, ["metadata", "labels", "pod-template-hash"], undefined) },
+        // the cause of that revision comes back with it
+        ...(info.mapping.kind === "Deployment"
+          ? [{ op: "add", path: "/metadata/annotations", value: { ...notes(found.annotations, false), ...notes(info.object.metadata.annotations, true) } }]
+          : []),
+      ];
       if (dryRunOf(session) === "client") {
         const page = new Page();
         describeTemplate(page, found.template);
