@@ -60,7 +60,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("dpkg -l 'kube*' | grep kubeadm; apt-cache show kubeadm; ls -d /etc/apt/keyrings", "m5")).toMatch(
       /^hi {2}kubeadm +1\.32\.[^]*Version: 1\.33\.[^]*keyrings\n$/,
     );
-    expect(await typed("kubectl api-resources -o name")).toMatch(/^apiservices.apiregistration.k8s.io\n[^]*\nruntimeclasses.node.k8s.io\n/);
+    expect(await typed("kubectl api-resources -o name")).toMatch(/\napiservices.apiregistration.k8s.io\n[^]*\nruntimeclasses.node.k8s.io\n/);
   });
 
   it("keeps pods apart that ask for it, and tells of an init container", async () => {
