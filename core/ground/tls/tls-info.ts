@@ -6,6 +6,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import type { SecureContextOptions, SecureVersion } from "node:tls";
 import { cipherList } from "./cipher-suites.ts";
 import { readFileSync } from "../platform/rights/fs.ts";
+import { unreadWords } from "../platform/unread-words.ts";
 
 /** TLS cannot be set up with this; the message is Go's or etcd's. */
 export class TlsError extends Error {
@@ -75,15 +76,7 @@ export function readTlsFile(name: string): Buffer {
   try {
     return readFileSync(name);
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    const words: Readonly<Record<string, string>> = {
-      ENOENT: "no such file or directory",
-      EACCES: "permission denied",
-      EISDIR: "is a directory",
-      ENOTDIR: "not a directory",
-    };
-    const verb = code === "EISDIR" ? "read" : "open";
-    throw new TlsError(`${verb} ${name}: ${words[code ?? ""] ?? (error as Error).message}`, { cause: error });
+    throw new TlsError(unreadWords(name, error), { cause: error });
   }
 }
 

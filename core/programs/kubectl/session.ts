@@ -1,5 +1,6 @@
 /** One call of kubectl: its flags, its streams, and, from when they are needed, its configuration, connection and the server's resources. */
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
+import { unreadWords } from "../../ground/platform/unread-words.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
 import { ApiClient } from "./connection/api-client.ts";
@@ -8,13 +9,6 @@ import { klogLine } from "./connection/klog.ts";
 import { type Kubeconfig, readKubeconfig } from "./connection/kubeconfig.ts";
 import { type Target, targetOf } from "./connection/target.ts";
 import { KubectlError, usageError } from "./failures.ts";
-
-const WHY_UNREAD: Readonly<Record<string, string>> = {
-  ENOENT: "no such file or directory",
-  EACCES: "permission denied",
-  EISDIR: "is a directory",
-  ENOTDIR: "not a directory",
-};
 
 export class Session {
   private made: { readonly config: Kubeconfig; readonly target: Target; readonly client: ApiClient; readonly discovery: Discovery } | undefined;
@@ -80,8 +74,7 @@ export class Session {
     try {
       return readFileSync(this.io.path(path));
     } catch (error) {
-      const { code = "", message } = error as NodeJS.ErrnoException;
-      throw new KubectlError(`${before}${code === "EISDIR" ? "read" : "open"} ${path}: ${WHY_UNREAD[code] ?? message}`);
+      throw new KubectlError(before + unreadWords(path, error));
     }
   }
 

@@ -126,7 +126,7 @@ export class Kubeconfig {
   }
 
   /** All of it as one document, as `config view` has it. @param shown what stands there for an entry; undefined: it is left out */
-  merged(shown: (entry: Named) => Json | undefined = ({ value }) => value): Json {
+  merged(shown: (entry: Named) => Json | undefined): Json {
     const list = (section: Section): Json[] | null => {
       const entries = this[section].toSorted((a, b) => byText(a.name, b.name)).map((entry) => ({ [INNER[section]]: shown(entry), name: entry.name }));
       const kept = entries.filter((entry) => entry[INNER[section]] !== undefined);
