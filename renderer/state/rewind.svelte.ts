@@ -341,7 +341,10 @@ export class RewindStore {
     await this.#refresh();
     this.#moving = false;
     if (generation !== this.#generation) return;
-    if (at >= this.to - LIVE_MS) this.goLive();
+    // what the hand did meanwhile goes first
+    if (this.#wanted !== null) await this.seek(this.#wanted);
+    else if (!this.playing) return;
+    else if (at >= this.to - LIVE_MS) this.goLive();
     else await this.seek(at);
   }
 }

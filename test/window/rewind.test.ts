@@ -28,6 +28,7 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
   const then = (): ReturnType<Page["getByTestId"]> => page.getByTestId("then");
   const live = (): Promise<void> => page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
   const scrub = (): ReturnType<Page["getByTestId"]> => page.getByTestId("scrub");
+  const play = (): ReturnType<Page["getByTestId"]> => page.getByTestId("rewind-play");
   const sentence = (): ReturnType<Page["getByTestId"]> => page.getByTestId("sentence");
   const clock = (at: number): string => new Date(at).toTimeString().slice(0, 8);
 
@@ -156,19 +157,48 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
     await page.getByTestId("past-terminal-none").or(page.getByTestId("past-terminal")).waitFor();
     await expect.poll(() => page.getByText("etcdctl put secret 42").count()).toBe(0);
     await page.mouse.up();
-    await page.getByTestId("rewind-speed").selectOption({ label: "10x" });
-    const start = await then().textContent();
-    await page.getByTestId("rewind-play").click();
-    await expect.poll(() => then().textContent()).not.toBe(start);
+    // to a second before the line: at the speed of life there are 25 s to stop in, on a busy machine too
+    for (let second = 1; second <= 4; second++) await page.keyboard.press("ArrowRight");
+    await play().click();
     await page.getByTestId("past-terminal").getByText("etcdctl put secret 42").first().waitFor();
-    await page.getByTestId("rewind-play").click();
-    expect(await page.getByTestId("rewind-play").getAttribute("aria-label")).toBe("Play");
+    await play().click();
+    expect(await play().getAttribute("aria-label")).toBe("Play");
     await page.getByTestId("go-live").click();
+    await live();
+    await page.getByTestId("rewind").click();
+    await page.getByTestId("rewind-speed").selectOption({ label: "10x" });
+    await play().click();
     await live();
     await page.getByTestId("rewind").click();
     await then().waitFor();
     await page.keyboard.press("Shift+ArrowRight");
     await live();
+  });
+
+  test.each([
+    { name: "a pause", keys: [" "], typed: true },
+    { name: "a jump to the beginning", keys: [" ", "Home"], typed: false },
+  ])("$name counts while playing asks the lab whether this is now", async ({ keys, typed }) => {
+    await open();
+    await scrub().focus();
+    await page.keyboard.press("ArrowLeft");
+    await then().waitFor();
+    const { lab } = window;
+    const execute = lab.execute.bind(lab);
+    let answer = (): void => undefined;
+    const held = new Promise<void>((resolve) => (answer = resolve));
+    lab.execute = (name, args) => (name === "recording.span" ? held.then(() => execute(name, args)) : execute(name, args));
+    await page.keyboard.press(" ");
+    // the cursor stands still where playing waits for the answer
+    let before: string | null = null;
+    const head = (): Promise<string | null> => scrub().locator(".head").getAttribute("style");
+    await expect.poll(async () => before === (before = await head()), { interval: 500 }).toBe(true);
+    for (const key of keys) await page.keyboard.press(key);
+    answer();
+    await page.waitForTimeout(500);
+    expect(await then().count()).toBe(1);
+    expect(await play().getAttribute("aria-label")).toBe("Play");
+    await expect.poll(async () => (await page.getByText("etcdctl put secret 42").count()) > 0).toBe(typed);
   });
 
   test("a recording is saved without what was typed, opened by dropping it, and a damaged one is refused with the place", async () => {
