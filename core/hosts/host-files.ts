@@ -8,6 +8,7 @@ import { furnishPackages } from "./kubelet/kubelet-files.ts";
 import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
 import type { Flavour } from "../lab/contract/labs.ts";
 import { clientUrlOf, CONFIG_FILE, etcdConfig, etcdUnit, type MemberPlan, PROFILE_FILE, profile } from "./member/member-files.ts";
+import { asUuid, idOf } from "./kernel/machine.ts";
 import { PKI } from "./member/lab-pki.ts";
 import { FIRST_ACCOUNTS } from "./shell/accounts.ts";
 import { replaceFile } from "../ground/platform/node/replace-file.ts";
@@ -75,6 +76,8 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
   for (const program of programs) write(tree, `/root/${program}`, programFile(program), 0o755);
   installUnit(tree, "cron.service", CRON);
   write(tree, "/etc/hostname", `${member.own.host}\n`);
+  write(tree, "/etc/machine-id", `${idOf("machine", member.own.host)}\n`);
+  write(tree, "/sys/class/dmi/id/product_uuid", `${asUuid(idOf("product", member.own.host))}\n`);
   for (const [name, text] of Object.entries(FIRST_ACCOUNTS)) write(tree, `/etc/${name}`, text);
   write(tree, "/etc/os-release", 'PRETTY_NAME="Quorum Lab host"\nNAME="Quorum Lab"\nID=quorum-lab\nHOME_URL="https://etcd.io/"\n');
   write(tree, "/etc/hosts", ["127.0.0.1\tlocalhost", ...all.map((host) => `${host.address}\t${host.host}`)].join("\n") + "\n");

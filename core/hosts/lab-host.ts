@@ -38,10 +38,20 @@ import { asUser, currentUser, ROOT } from "../ground/platform/rights/user.ts";
 import type { Owners } from "../ground/platform/rights/owners.ts";
 import { openOwners } from "./files/host-owners.ts";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../ground/platform/etcd-versions.ts";
+import { pause } from "../ground/platform/pause.ts";
+import { BANNER, KERNEL, kernelSays } from "./kernel/log.ts";
+import type { ProcFolder } from "./kernel/proc-folder.ts";
+import { setUpKernel } from "./kernel/settings.ts";
+import { procFolderOf } from "./shell/process-list.ts";
 import { CutLinks } from "./cut-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
 import { HostParts } from "./control-plane/host-parts.ts";
 import type { PartName } from "../lab/contract/parts.ts";
+
+/** For each program of a host that is shut down: etcd serves its watches for up to 7 s. */
+export const SHUTDOWN_GRACE_MS = 10_000;
+/** Of a reboot: long enough for a script that waits for the host to see it gone. */
+const DARK_MS = 3000;
 
 export interface LabHostOptions {
   /** the lab's folder */
@@ -78,12 +88,15 @@ export interface HostPki {
 export class LabHostMachine implements ShellHost {
   readonly name: string;
   off = false;
+  bootedAt: number;
+  rebooting: Promise<void> | undefined;
   readonly address: string;
   readonly addressBook: HostAddressBook;
   readonly cuts: CutLinks;
   readonly files: HostTree;
   readonly journal: Journal;
   readonly services: ServiceManager;
+  private readonly proc: ProcFolder;
   private readonly scripts: HostScripts;
   readonly apiservers: HostApiservers;
   private readonly starter: ProgramStarter;
@@ -101,6 +114,7 @@ export class LabHostMachine implements ShellHost {
   private clusterId = "";
   private raft: RaftView | null = null;
   private command = "";
+  private environment: Readonly<Record<string, string>> = {};
   private user = ROOT;
   private readonly owners: Owners;
   private settings: ReadonlyMap<string, string> = new Map();
@@ -109,6 +123,9 @@ export class LabHostMachine implements ShellHost {
   private told = false;
   /** etcd is still to be set up here */
   private bare: boolean;
+  /** until the last process has ended */
+  private goingDown: Promise<void> | undefined;
+  private readonly closing = new AbortController();
   private noCertificate = "";
   private impossible: { readonly key: string; readonly faults: ImpossibleFaults } | undefined;
 
@@ -118,7 +135,9 @@ export class LabHostMachine implements ShellHost {
     this.address = own.address;
     const root = join(folder, "hosts", own.host);
     mkdirSync(root, { recursive: true });
-    this.files = new HostTree(root);
+    this.bootedAt = clock.now();
+    this.files = new HostTree(root, (names) => this.proc.refresh(names));
+    this.proc = procFolderOf(this.files.root, () => this);
     const book = withHostsFile(hostAddressBook(options.addresses), this.files);
     this.cuts = new CutLinks(book);
     this.addressBook = { ...book, dialled: this.cuts.dialled };
@@ -265,7 +284,8 @@ export class LabHostMachine implements ShellHost {
     if (this.etcd?.pid === undefined) return others;
     const state = this.state === "paused" ? "T" : "Sl";
     const { clientPort, peerPort } = this.options.own;
-    return [{ pid: this.etcd.pid, ports: [clientPort, peerPort], user: this.user.name, state, startedAt: this.startedAt, command: this.command }, ...others];
+    const { command, environment } = this;
+    return [{ pid: this.etcd.pid, ports: [clientPort, peerPort], user: this.user.name, state, startedAt: this.startedAt, command, environment }, ...others];
   }
 
   dataDirectory(): string {
@@ -302,31 +322,59 @@ export class LabHostMachine implements ShellHost {
 
   /** Starts what is enabled, without waiting for it. */
   boot(): void {
+    this.proc.forget();
+    kernelSays(this.journal, BANNER);
+    this.bootedAt = this.journal.last(KERNEL)!.at;
     for (const started of this.services.startEnabled()) {
       // a unit that fails to start says so in its status and in the journal
       started.catch(() => undefined);
     }
   }
 
-  /** No process of it is left, and nobody answers there. */
-  async switchOff(): Promise<void> {
+  /** No process of it is left, and nobody answers there. @param graceMs how long each may take to end; 0: the power goes */
+  async switchOff(graceMs = 0): Promise<void> {
     this.off = true;
-    await this.services.close(0);
-    await this.kubeadm?.killContainers();
-    await this.endPrograms(0);
+    const down = async (): Promise<void> => {
+      await this.services.close(graceMs);
+      await this.kubeadm?.stopContainers(graceMs);
+      await this.endPrograms(graceMs);
+    };
+    const goingDown = (this.goingDown = down());
+    await goingDown;
+    if (this.goingDown === goingDown) this.goingDown = undefined;
   }
 
+  /** @param switchOn is called when it has been off for a moment, unless the lab is closed first */
+  reboot(switchOn: () => void): void {
+    const { signal } = this.closing;
+    this.rebooting = (async () => {
+      await this.switchOff(SHUTDOWN_GRACE_MS);
+      await pause(DARK_MS, signal);
+      this.rebooting = undefined;
+      if (!signal.aborted) switchOn();
+    })();
+  }
+
+  /** It remembers nothing but its files. */
   switchOn(): void {
+    if (this.closing.signal.aborted || !this.off) return;
+    if (this.goingDown !== undefined) return void this.goingDown.then(() => this.switchOn());
     this.off = false;
+    this.proc.forget(true);
+    setUpKernel(this.files);
+    this.services.beginAnew();
     this.boot();
+    this.options.onChange();
   }
 
   /** @param graceMs how long each process may take to end; 0 kills at once */
   async close(graceMs: number): Promise<void> {
+    this.closing.abort();
     this.send({ type: "hurry" });
     await this.services.close(graceMs);
     await this.kubeadm?.close(graceMs);
     await this.endPrograms(graceMs);
+    this.proc.forget();
     this.journal.close();
     this.memberLog.close();
     this.owners.close();
@@ -469,6 +517,7 @@ export class LabHostMachine implements ShellHost {
     });
     if (first) {
       this.noCertificate = typeof this.certificates === "string" ? this.certificates : "";
+      this.environment = environment;
       this.adopt(service, command);
     }
     return service;

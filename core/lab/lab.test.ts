@@ -48,6 +48,14 @@ async function make(folder = newFolder(), autoReady = true, clock: Clock = nodeC
 
 const processes = (lab: Lab): string[] => lab.snapshot().state.members.map((member) => member.process);
 
+const shellOf =
+  (lab: Lab) =>
+  async (line: string, on = "m1"): Promise<string> => {
+    const terminal = new CapturingTerminal();
+    await runScript(line, { world: lab.world, host: lab.world.host(on)!, terminal }, new AbortController().signal);
+    return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
+  };
+
 describe("a lab", () => {
   it("starts a member on every host, with its own files and names, and shows it", async () => {
     const { lab, members } = await make();
@@ -117,13 +125,9 @@ describe("a lab", () => {
     const { lab } = await make();
     lab.start();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
-    const said = async (line: string, on = "m1"): Promise<string> => {
-      const terminal = new CapturingTerminal();
-      await runScript(line, { world: lab.world, host: lab.world.host(on)!, terminal }, new AbortController().signal);
-      return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
-    };
+    const said = shellOf(lab);
     expect(await said("fault power-off m3; ssh m3 hostname; echo $?; scp m3:/etc/hosts .; ping -c1 m3 | grep -v ^PING; nc -vz m3 2379")).toMatch(
-      /^m3 is switched off\n255\nFrom \S+ icmp_seq=1 Destination Host Unreachable\n\n--- .*\n1 packets transmitted, 0 received, \+1 errors, 100% packet loss.*\nssh: connect to host m3 port 22: No route to host\nssh: connect to host m3 port 22: No route to host\nscp: Connection closed\nnc: connect to m3 port 2379 \(tcp\) failed: No route to host\n$/,
+      /^m3 is switched off\n255\nFrom \S+ icmp_seq=1 Destination Host Unreachable\n\n--- .*\n1 packets transmitted, 0 received, \+1 errors, 100% packet loss.*\n\nssh: connect to host m3 port 22: No route to host\nssh: connect to host m3 port 22: No route to host\nscp: Connection closed\nnc: connect to m3 port 2379 \(tcp\) failed: No route to host\n$/,
     );
     expect(await said("hostname", "m3")).toBe("lab: m3 is switched off; fault undo off:m3 switches it on\n");
     expect(lab.machine("m3").processes()).toEqual([]);
@@ -131,6 +135,51 @@ describe("a lab", () => {
     lab.faults.heal();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
     expect(await said("ssh m3 hostname")).toBe("m3\n");
+  });
+  it("lets a host that had no power remember nothing but its files", async () => {
+    const { lab } = await make();
+    lab.start();
+    const said = shellOf(lab);
+    const once = "[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/sh -c 'echo ran >> /root/runs'\\n[Install]\\nWantedBy=multi-user.target";
+    const lines = [
+      `printf "${once}" > /etc/systemd/system/once.service; systemctl enable --now once; sed -i 's/echo ran/echo changed/' /etc/systemd/system/once.service`,
+      "systemd-run --unit=passing sleep 600; sysctl -w vm.swappiness=1 net.ipv4.ip_forward=0; echo net.ipv4.ip_forward=0 > /etc/sysctl.conf",
+      "echo '/swapfile none swap sw 0 0' > /etc/fstab; swapoff -a; fault failing-disk m3",
+    ];
+    await said(lines.join("\n"), "m3");
+    expect(await said("dmesg -t", "m3")).toMatch(/^Linux version .*\nI\/O error, dev vda.*\n$/);
+    await said("fault power-off m3; fault heal");
+    await expect.poll(() => said("cat /root/runs", "m3")).toBe("ran\nchanged\n");
+    const after = "systemctl is-active passing; sysctl -n vm.swappiness net.ipv4.ip_forward; swapon --show | grep -c swapfile; dmesg | wc -l";
+    expect(await said(after, "m3")).toBe("inactive\n60\n0\n1\n1\n");
+    const boots =
+      "journalctl --list-boots | cut -c1-3; for b in -b '-b -1' -b1 --boot=2; do journalctl -q $b -u passing | grep -c Started; done; journalctl -b -2";
+    expect(await said(boots, "m3")).toMatch(/^IDX\n -1\n  0\n0\n1\n1\n0\nData from the specified boot \(-2\) is not available/);
+  });
+  it("reboots a host in good order: a connection to it ends, its console waits, and what is not enabled stays down", { timeout: 60_000 }, async () => {
+    const { lab, members } = await make();
+    lab.start();
+    await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
+    const said = shellOf(lab);
+    const [away, here] = await Promise.all([
+      said("ssh m2\nsystemctl reboot\nhostname; fault list | grep m2\nuntil ssh m2 true 2> /dev/null; do sleep 0.1; done"),
+      said("systemctl disable etcd 2> /dev/null; reboot\nsystemctl is-active etcd cron", "m3"),
+    ]);
+    expect([away, here]).toEqual(["m1\noff:m2\tm2 reboots\nConnection to m2 closed by remote host.\n", "inactive\nactive\n"]);
+    expect(members[1]!.signals.at(-1)).toBe("SIGTERM");
+    await expect.poll(() => processes(lab)).toEqual(["running", "running", "stopped"]);
+    expect(lab.faults.list()).toEqual([]);
+  });
+  it("starts nothing on a host that was rebooting when the lab was closed", async () => {
+    const { lab, members } = await make();
+    lab.start();
+    await shellOf(lab)("reboot");
+    const { rebooting } = lab.machine("m1");
+    lab.faults.heal();
+    await lab.close("discard");
+    await rebooting;
+    expect(lab.hosts.map((host) => host.memberRuns)).toEqual([false, false, false]);
+    expect(members.length).toBeLessThanOrEqual(4);
   });
   it("lets a member's log name program and file as its unit does", async () => {
     const { lab, members } = await make();

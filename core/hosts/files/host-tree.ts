@@ -1,6 +1,6 @@
 /** A host's files: a real folder under the lab's, out of which no path of the host leads. */
 import { realpathSync } from "node:fs";
-import { sep } from "node:path";
+import { posix, sep } from "node:path";
 import { shownName, storedName } from "../../ground/platform/node/file-names.ts";
 import type { HostFiles } from "../shell/world.ts";
 import { followLinks } from "./follow-links.ts";
@@ -15,13 +15,20 @@ export interface FileTree extends HostFiles {
 export class HostTree implements FileTree {
   readonly root: string;
 
-  /** @param root an existing folder */
-  constructor(root: string) {
+  /** @param root an existing folder @param beforeProc is told the names below /proc of a path that somebody is about to use */
+  constructor(
+    root: string,
+    private readonly beforeProc?: (names: readonly string[]) => void,
+  ) {
     // the system's own answer has no short names of Windows, such as RUNNER~1
     this.root = realpathSync.native(root);
   }
 
   real(name: string, cwd = "/"): string {
+    if (this.beforeProc !== undefined && (name.includes("proc") || cwd.includes("proc"))) {
+      const [, first, ...names] = posix.resolve("/", cwd, name).split("/");
+      if (first === "proc") this.beforeProc(names);
+    }
     return followLinks(name, cwd, this);
   }
 

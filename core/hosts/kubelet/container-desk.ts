@@ -17,7 +17,7 @@ import type { Manifests } from "./manifests.ts";
 import { VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
 
 /** What of its host a container shares: its network and its processes' table, as far as they are its own. */
-export interface ContainerHost extends Pick<ShellHost, "versionOf"> {
+export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt"> {
   readonly name: string;
   readonly address: string;
   readonly addressBook: HostAddressBook;
@@ -183,6 +183,7 @@ export class LabContainerDesk implements ContainerDesk {
     return {
       name: host.name,
       address: host.address,
+      bootedAt: host.bootedAt,
       get clientUrl() {
         return host.clientUrl;
       },

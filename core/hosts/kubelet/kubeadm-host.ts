@@ -108,9 +108,9 @@ export class KubeadmHost {
     await this.runtime.close(graceMs);
   }
 
-  /** As when the power goes. */
-  async killContainers(): Promise<void> {
-    await this.runtime.stopAll(0);
+  /** The host goes down. @param graceMs 0: as when the power goes */
+  async stopContainers(graceMs: number): Promise<void> {
+    await this.runtime.stopAll(graceMs);
   }
 
   private async until(holds: () => boolean): Promise<void> {

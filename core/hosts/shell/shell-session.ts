@@ -2,6 +2,7 @@
  * One user's shell in a lab: a stack of hosts (`ssh m2` goes deeper, `exit` comes back), the remarks, history, jobs.
  * Terminal and script runner both feed it whole commands.
  */
+import { once } from "node:events";
 import type { IFileSystem } from "just-bash";
 import type { Program } from "../../programs/program.ts";
 import { ownCommands } from "./commands/index.ts";
@@ -37,6 +38,8 @@ export interface ShellSessionOptions {
 /** One host on the stack. */
 interface Frame {
   readonly host: ShellHost;
+  /** of the host, when this shell began */
+  readonly bootedAt: number;
   readonly user: User;
   readonly shell: TypedShell;
   readonly processes: Processes;
@@ -84,7 +87,11 @@ export class ShellSession {
   async run(source: string, signal: AbortSignal, line = 1): Promise<number> {
     const frame = this.frames.at(-1);
     if (frame === undefined) return this.lastStatus;
-    if (frame.host.off === true && !/^\s*(fault|exit|logout)\b/.test(source)) return this.cutOff(frame);
+    if (!/^\s*(fault|exit|logout)\b/.test(source)) {
+      if (this.frames.length === 1 && frame.host.rebooting !== undefined) await this.untilRebooted(frame.host, signal);
+      if (signal.aborted && frame.host.off === true) return (this.lastStatus = 130);
+      if (frame.host.off === true || this.hasLost(frame)) return this.cutOff(frame);
+    }
     if (!frame.loggedIn) await logIn(frame, signal);
     this.lastStatus = frame.shell.state.ended ? frame.shell.state.status : await frame.shell.run(frame.remarks.pasted(source), signal, line);
     if (this.options.inner !== true) this.options.world.onCommand?.(frame.host.name, source.trim(), this.lastStatus);
@@ -93,7 +100,7 @@ export class ShellSession {
       await frame.processes.endAll();
       // `su` has opened a second shell where one is already
       if (this.frames.length > 0 && this.host !== frame.host) this.options.terminal.err(`Connection to ${frame.host.name} closed.\n`);
-    }
+    } else if (frame.host.off === true && this.hasLost(frame)) await this.dropHost(frame, `Connection to ${frame.host.name} closed by remote host.\n`);
     return this.lastStatus;
   }
 
@@ -101,12 +108,24 @@ export class ShellSession {
   private async cutOff(frame: Frame): Promise<number> {
     const { terminal } = this.options;
     if (this.frames.length === 1) writeRemark(terminal, `${frame.host.name} is switched off; fault undo off:${frame.host.name} switches it on`);
-    else {
-      this.frames.pop();
-      await frame.processes.endAll();
-      terminal.err("client_loop: send disconnect: Broken pipe\n");
-    }
+    else await this.dropHost(frame, "client_loop: send disconnect: Broken pipe\n");
     return (this.lastStatus = 255);
+  }
+
+  /** A connection does not outlive its host's boot. The first shell is the host's console, and stays. */
+  private hasLost(frame: Frame): boolean {
+    return frame !== this.frames[0] && (frame.host.off === true || frame.host.bootedAt !== frame.bootedAt);
+  }
+
+  /** With the shells that `su` has opened there. */
+  private async dropHost({ host }: Frame, words: string): Promise<void> {
+    while (this.frames.length > 1 && this.host === host) await this.frames.pop()!.processes.endAll();
+    this.options.terminal.err(words);
+  }
+
+  private async untilRebooted(host: ShellHost, signal: AbortSignal): Promise<void> {
+    if (this.options.interactive) writeRemark(this.options.terminal, `${host.name} reboots; this line runs when it is back`);
+    await Promise.race([host.rebooting, signal.aborted || once(signal, "abort")]);
   }
 
   /** Lines about jobs that ended or stopped since the last prompt. */
@@ -224,7 +243,7 @@ function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, en
     },
     reader: (state) => (remarks = new LabRemarks(control, state)),
   });
-  return { host, user, shell, processes, remarks: remarks!, loggedIn: service !== undefined };
+  return { host, bootedAt: host.bootedAt, user, shell, processes, remarks: remarks!, loggedIn: service !== undefined };
 }
 
 /** /etc/profile.d and ~/.bashrc, where the host has them. Every shell of a lab is a login shell, also the one that runs a single command. */

@@ -51,6 +51,10 @@ export interface ShellHost {
   readonly address: string;
   /** it is switched off: nothing runs there and nobody answers */
   readonly off?: boolean;
+  /** wall ms: when the lab was opened, or the host was switched on again */
+  readonly bootedAt: number;
+  /** while it reboots: resolves when it is back */
+  readonly rebooting?: Promise<void> | undefined;
   /** as a user outside the lab would type it */
   readonly clientUrl: string;
   readonly files: HostFiles;
@@ -115,6 +119,8 @@ export interface ProcessRow {
   readonly state: string;
   readonly startedAt: number;
   readonly command: string;
+  /** what it was started with, where that is known */
+  readonly environment?: Readonly<Record<string, string>>;
 }
 
 export type UnitActivity = "active" | "inactive" | "failed" | "activating" | "deactivating";
@@ -231,6 +237,8 @@ export interface FaultRow {
   readonly id: string;
   readonly text: string;
   readonly since: number;
+  /** in its own measure: ms, a share of 1, bytes a second; 0 where it has none */
+  readonly amount: number;
 }
 
 /** Step mode. @throws Error with a plain sentence */
@@ -257,6 +265,8 @@ export interface FaultDesk {
   damage(host: string, kind: FileFaultKind): Promise<FaultRow>;
   /** the whole machine; undone by undo() and heal(), which switch it on */
   powerOff(host: string): Promise<void>;
+  /** the same in good order, as its own `poweroff` does it, or its `reboot`. It is off for all others at once. */
+  shutDown(host: string, reboots: boolean): void;
   kill(host: string): void;
   pause(host: string): void;
   resume(host: string): void;

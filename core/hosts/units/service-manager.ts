@@ -28,7 +28,7 @@ export interface ServiceManagerOptions {
 export class ServiceManager implements ServiceDesk {
   private readonly units = new Map<string, HostUnit>();
   private readonly folder: UnitFolder;
-  private readonly place: UnitPlace;
+  private place: UnitPlace;
 
   constructor(private readonly options: ServiceManagerOptions) {
     this.folder = new UnitFolder(options.tree);
@@ -155,6 +155,14 @@ export class ServiceManager implements ServiceDesk {
 
   resetFailed(name?: string): void {
     for (const unit of name === undefined ? this.units.values() : [this.find(name)]) unit.resetFailed();
+  }
+
+  /** After a host was off: units are as their files say, and none has run or failed yet. */
+  beginAnew(): void {
+    this.place = { ...this.place, bootedAt: this.options.clock.now() };
+    this.units.clear();
+    this.folder.forget();
+    this.reload();
   }
 
   /** Starts what is enabled. */

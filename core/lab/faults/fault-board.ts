@@ -50,9 +50,9 @@ export class FaultBoard {
     return this.put(`paused:${host}`, "paused", host, "", 0, `the process of ${host} is stopped`);
   }
 
-  off(host: string): ActiveFault {
+  off(host: string, reboots = false): ActiveFault {
     this.known(host);
-    return this.put(`off:${host}`, "powered-off", host, "", 0, `${host} is switched off`);
+    return this.put(`off:${host}`, "powered-off", host, "", 0, reboots ? `${host} reboots` : `${host} is switched off`);
   }
 
   /** Raft's ticks and messages so many times slower, everywhere. @param slowdown 2 to SLOWDOWN_MAX */

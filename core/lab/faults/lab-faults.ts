@@ -6,12 +6,13 @@ import type { BitPlace, FaultDesk } from "../../hosts/shell/world.ts";
 import type { ChangeFeed } from "../observed/change-feed.ts";
 import { CommandError } from "../contract/host.ts";
 import { isHard } from "../contract/hard-faults.ts";
-import { type DiskFaultKind, type FileFaultKind, hostFaults, isHostFault } from "../contract/host-faults/index.ts";
+import { type DiskFaultKind, diskFaults, type FileFaultKind, hostFaults, isHostFault } from "../contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../contract/link-faults/index.ts";
 import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../contract/state.ts";
 import { FaultBoard, SLOW_MOTION, STEP_MODE } from "./fault-board.ts";
 import { FileFaults } from "./file-faults.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import { kernelSays } from "../../hosts/kernel/log.ts";
+import { type LabHostMachine, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts";
 import type { Mail } from "./mail.ts";
 import type { PartName } from "../contract/parts.ts";
 
@@ -53,6 +54,7 @@ export class LabFaults implements FaultDesk {
 
   disk(host: string, kind: DiskFaultKind, amount: number): ActiveFault {
     this.checkPossible(host, kind);
+    for (const line of diskFaults[kind].kernel ?? []) kernelSays(this.parts.machine(host).journal, line);
     return this.faulted(this.board.disk(host, kind, amount));
   }
 
@@ -155,6 +157,16 @@ export class LabFaults implements FaultDesk {
     const machine = this.parts.machine(host);
     this.faulted(this.board.off(host));
     await machine.switchOff();
+  }
+
+  shutDown(host: string, reboots: boolean): void {
+    const machine = this.parts.machine(host);
+    const fault = this.faulted(this.board.off(host, reboots));
+    if (!reboots) return void machine.switchOff(SHUTDOWN_GRACE_MS);
+    machine.reboot(() => {
+      // somebody may have healed it meanwhile, or pulled its plug
+      if (this.board.find(fault.id) === fault) this.undo(fault.id);
+    });
   }
 
   undo(id: string): void {

@@ -8,6 +8,7 @@ const WORDS: Readonly<Record<string, string>> = {
   EISDIR: "Is a directory",
   ENOTDIR: "Not a directory",
   ENOSPC: "No space left on device",
+  EIO: "Input/output error",
   EROFS: "Read-only file system",
   EMFILE: "Too many open files",
   ENOMEM: "Cannot allocate memory",

@@ -99,6 +99,9 @@ diff -q l r; diff l l && echo same
 ### a unified diff
 printf 'a\nb\nc\n' > l; printf 'a\nx\nc\n' > r
 diff -u --label old --label new l r
+### a diff in context
+seq 20 > l; sed '1d; s/^6$/six/; 12a new' l > r; printf 'end' >> r; : > none
+for n in -c '-C 1' -C0; do diff $n --label old --label new l r; done; diff -c -L a -L b none r; diff -c -L a -L b l none; diff -c l l; echo "code $?"
 ### diff of folders
 mkdir a b; echo 1 > a/x; echo 2 > b/x; echo 3 > a/y
 diff -r a b; diff -rq a b

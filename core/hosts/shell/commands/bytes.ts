@@ -4,6 +4,7 @@ import { isStandardInput, piecesOf } from "../../../programs/text/input.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
+import { mustHaveSpace, syncFile } from "./felt-faults.ts";
 import { openMade, writeMade } from "./made.ts";
 import { statOf } from "./own-path.ts";
 import { bytesOf } from "./sizes.ts";
@@ -13,7 +14,7 @@ import { closeSync, existsSync, truncateSync } from "../../../ground/platform/ri
 
 const sizeOf = (text: string): number => bytesOf(text) ?? Number.NaN;
 
-const dd: ShellCommand = async (io) => {
+const dd: ShellCommand = async (io, shell) => {
   const given = new Map(io.argv.map((word) => [word.slice(0, word.indexOf("=")), word.slice(word.indexOf("=") + 1)] as const));
   const known = new Set(["if", "of", "bs", "ibs", "obs", "count", "skip", "seek", "conv", "status", "oflag", "iflag"]);
   const wrong = io.argv.find((word) => !known.has(word.slice(0, Math.max(0, word.indexOf("=")))));
@@ -31,6 +32,7 @@ const dd: ShellCommand = async (io) => {
   const limit = given.has("count") ? count * bs : Number.POSITIVE_INFINITY;
   const of = given.get("of");
   const truncates = !(given.get("conv") ?? "").includes("notrunc");
+  const syncsEach = /\bd?sync\b/.test(given.get("oflag") ?? "");
   let target: number | undefined;
   let total = 0;
   let doing = `failed to open '${of}'`;
@@ -40,12 +42,22 @@ const dd: ShellCommand = async (io) => {
     doing = `failed to open '${given.get("if")}'`;
     for await (const part of inputOf(given.get("if") ?? "-", io, skip * bs, limit)) {
       doing = `error writing '${of}'`;
-      if (target !== undefined) writeWhole(target, part, seek * bs + total);
-      else if (of === undefined) io.stdout.write(part);
-      total += part.length;
+      for (let rest = part; rest.length > 0 && !io.signal.aborted;) {
+        const block = syncsEach ? rest.subarray(0, bs - (total % bs)) : rest;
+        if (target !== undefined) {
+          mustHaveSpace(shell);
+          writeWhole(target, block, seek * bs + total);
+          if (syncsEach && (total + block.length) % bs === 0) await syncFile(shell, target, io.signal);
+        } else if (of === undefined) io.stdout.write(block);
+        total += block.length;
+        rest = rest.subarray(block.length);
+      }
       await io.stdout.drained?.();
       if (io.signal.aborted) break;
     }
+    const [lastSync] = /\bf(data)?sync\b/.exec(given.get("conv") ?? "") ?? [];
+    doing = `${lastSync} failed for '${of}'`;
+    if (target !== undefined && lastSync !== undefined) await syncFile(shell, target, io.signal);
   } catch (error) {
     // after a signal it still tells how far it came
     if (!io.signal.aborted) {

@@ -210,12 +210,10 @@ describe("what runs and listens", () => {
       "ps -o pid=,comm= -p 100",
       "ps -eo nonsense; echo $?",
       "kill -0 100; echo $?; kill -0 4242; echo $?",
-      "ss -lnt 'sport = :2379' | wc -l; ss -lnt '( sport = :80 or sport = :81 )' | wc -l; ss -tn; echo $?",
+      "ss -lnt 'sport = :2379' | wc -l; ss -lnt '( sport = :80 or sport = :81 )' | wc -l; ss -tn dev eth0; echo $?",
     );
     expect(ran.out).toBe("    PID    PPID USER     COMMAND\n    100       1 root     /usr/local/bin/etcd\n    100 etcd\n1\n0\n1\n2\n1\n1\n");
-    expect(ran.err).toMatch(
-      /^error: unknown user-defined format specifier "nonsense".*\nbash: kill: \(4242\) - No such process\nlab: ss tells here who listens/,
-    );
+    expect(ran.err).toMatch(/^error: unknown user-defined format specifier "nonsense".*\nbash: kill: \(4242\) - No such process\nss: of its filters there are/);
   });
 });
 

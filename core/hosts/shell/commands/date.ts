@@ -1,10 +1,11 @@
-/** date: the time of day, or another one by GNU's words: `-d '7 days ago'`, `-d @0`, `-r FILE`. Clocks of a lab are set by nobody. */
+/** date: the time of day, or another one by GNU's words: `-d '7 days ago'`, `-d @0`, `-r FILE`. Only a fault sets the clock of a host. */
 import { performance } from "node:perf_hooks";
 import { formatted } from "../../../programs/dates/format.ts";
 import { type Read, readDate } from "../../../programs/dates/read.ts";
 import { zoneOf } from "../../../programs/dates/zones.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands, ShellCommand } from "./command.ts";
+import { skewOf } from "./felt-faults.ts";
 import { statSync } from "../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
@@ -29,12 +30,12 @@ function spelt(argv: readonly string[]): string[] {
 }
 
 /** The clock in more than milliseconds: names made of `%N` are to differ. */
-function now(): Read {
-  const ms = performance.timeOrigin + performance.now();
+function now(skewMs: number): Read {
+  const ms = performance.timeOrigin + performance.now() + skewMs;
   return { at: new Date(ms), nanos: Math.floor((ms % 1000) * 1_000_000) };
 }
 
-const date: ShellCommand = (io) => {
+const date: ShellCommand = (io, shell) => {
   const refuse = (why: string): Promise<number> => {
     io.stderr.write(`date: ${why}\n`);
     return Promise.resolve(1);
@@ -74,7 +75,7 @@ const date: ShellCommand = (io) => {
     }
   } else {
     const words = given ?? options.value("set");
-    read = words === undefined ? now() : readDate(words, new Date(), zone);
+    read = words === undefined ? now(skewOf(shell)) : readDate(words, new Date(Date.now() + skewOf(shell)), zone);
     if (read === undefined) return refuse(`invalid date ‘${words!}’`);
   }
   const sets = options.has("set") || extra !== undefined;

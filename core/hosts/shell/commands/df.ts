@@ -2,13 +2,12 @@
 import { type StatsFs, statfsSync } from "node:fs";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
+import { DISK } from "../../kernel/machine.ts";
+import { isDiskFull } from "./felt-faults.ts";
 import { statOf } from "./own-path.ts";
 import { named } from "./quoted.ts";
 import { bytesOf, shortSize } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
-
-const DISK = "/dev/vda1";
-const TYPE = "ext4";
 
 /** What --output calls a column. */
 type Field = "source" | "fstype" | "itotal" | "iused" | "iavail" | "ipcent" | "size" | "used" | "avail" | "pcent" | "file" | "target";
@@ -54,8 +53,7 @@ function blockOf(call: Tool): { readonly bytes: number; readonly title: string }
 /** The disk on which a file lies. One that the lab makes full is full for whoever asks here, too. @throws an error of the file system */
 export function diskOf({ io, shell }: Tool, path: string): StatsFs {
   const disk = statfsSync(io.path(path));
-  const isFull = shell.world.faults.list().some(({ id }) => id === `disk-full:${shell.host.name}`);
-  return isFull ? Object.assign(disk, { bavail: 0, bfree: 0 }) : disk;
+  return isDiskFull(shell) ? Object.assign(disk, { bavail: 0, bfree: 0 }) : disk;
 }
 
 const percent = (used: number, all: number): string => (all === 0 ? "-" : `${Math.ceil((100 * used) / all)}%`);
@@ -85,8 +83,8 @@ function df(call: Tool): void {
     const used = size - disk.bfree * disk.bsize;
     const taken = disk.files - disk.ffree;
     const row: Readonly<Record<Field, string>> = {
-      source: DISK,
-      fstype: TYPE,
+      source: DISK.source,
+      fstype: DISK.type,
       itotal: String(disk.files),
       iused: String(taken),
       iavail: String(disk.ffree),

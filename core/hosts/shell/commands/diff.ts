@@ -1,4 +1,4 @@
-/** diff as GNU's: line by line, in its normal form, with -u or with -y, and folder by folder with -r. */
+/** diff as GNU's: line by line, in its normal form, with -u, -c or -y, and folder by folder with -r. */
 import { posix } from "node:path";
 import { shownName } from "../../../ground/platform/node/file-names.ts";
 import { diffArrays } from "diff";
@@ -11,7 +11,7 @@ import { Refusal, type Tool, tool } from "./tool.ts";
 import { readdirSync } from "../../../ground/platform/rights/fs.ts";
 
 const SPEC =
-  "u U,unified: q,brief s,report-identical-files r,recursive N,new-file i,ignore-case w,ignore-all-space b,ignore-space-change " +
+  "u U,unified: c C,context: q,brief s,report-identical-files r,recursive N,new-file i,ignore-case w,ignore-all-space b,ignore-space-change " +
   "Z,ignore-trailing-space B,ignore-blank-lines I,ignore-matching-lines: a,text L,label: x,exclude: strip-trailing-cr color:: normal d,minimal " +
   "speed-large-files y,side-by-side W,width: left-column suppress-common-lines t,expand-tabs";
 const WIDTH = 130;
@@ -74,15 +74,38 @@ function normal(a: Text, b: Text, all: readonly Change[]): string {
     .join("");
 }
 
-function unified(a: Text, b: Text, all: readonly Change[], context: number): string {
+/** Changes whose lines of context touch stand together. */
+function hunksOf(all: readonly Change[], context: number): Change[][] {
   const hunks: Change[][] = [];
   for (const change of all) {
     const last = hunks.at(-1)?.at(-1);
     if (last !== undefined && change.a[0] - last.a[1] <= 2 * context) hunks.at(-1)!.push(change);
     else hunks.push([change]);
   }
+  return hunks;
+}
+
+function inContext(a: Text, b: Text, all: readonly Change[], context: number): string {
+  const side = (hunk: readonly Change[], own: "a" | "b", text: Text, [open, close, alone]: readonly string[]): string => {
+    const [from, to] = [Math.max(0, hunk[0]![own][0] - context), Math.min(text.lines.length, hunk.at(-1)![own][1] + context)];
+    const isEmpty = ([first, end]: readonly [number, number]): boolean => first === end;
+    const head = `${open!} ${to - from > 1 ? `${from + 1},${to}` : to} ${close!}\n`;
+    if (hunk.every((change) => isEmpty(change[own]))) return head;
+    let [lines, at] = [head, from];
+    for (const change of hunk) {
+      lines += marked("  ", text, at, change[own][0]) + marked(isEmpty(change.a) || isEmpty(change.b) ? alone! : "! ", text, change[own][0], change[own][1]);
+      at = change[own][1];
+    }
+    return lines + marked("  ", text, at, to);
+  };
+  return hunksOf(all, context)
+    .map((hunk) => `***************\n${side(hunk, "a", a, ["***", "****", "- "])}${side(hunk, "b", b, ["---", "----", "+ "])}`)
+    .join("");
+}
+
+function unified(a: Text, b: Text, all: readonly Change[], context: number): string {
   const range = (from: number, to: number): string => (to - from === 1 ? String(to) : `${to === from ? from : from + 1},${to - from}`);
-  return hunks
+  return hunksOf(all, context)
     .map((hunk) => {
       const [first, last] = [hunk[0]!, hunk.at(-1)!];
       const before = Math.min(context, first.a[0]);
@@ -123,10 +146,10 @@ class Comparison {
   private readonly ignored: readonly RegExp[];
 
   constructor(private readonly call: Tool) {
-    const context = call.value("U");
+    const context = call.value("U") ?? call.value("C");
     if (context !== undefined && !/^\d+$/.test(context)) throw new Refusal(`invalid context length '${context}'`, true);
     if (!/^[1-9]\d*$/.test(call.value("W") ?? "1")) throw new Refusal(`invalid width '${call.value("W")!}'`, true);
-    this.context = context !== undefined ? Number(context) : call.has("u") ? 3 : undefined;
+    this.context = context !== undefined ? Number(context) : call.has("u") || call.has("c") ? 3 : undefined;
     this.excluded = call.values("x").map((one) => patternOf(one, ""));
     this.ignored = call.values("I").map((one) => new RegExp(one));
   }
@@ -177,6 +200,8 @@ class Comparison {
     const [labelA, labelB] = call.values("L");
     if (binary || call.has("q")) io.stdout.write(`${binary && !call.has("q") ? "Binary files" : "Files"} ${nameA} and ${nameB} differ\n`);
     else if (this.context === undefined) io.stdout.write(head + normal(a, b, all));
+    else if (call.has("c") || call.has("C"))
+      io.stdout.write(`${head}*** ${labelA ?? this.title(nameA)}\n--- ${labelB ?? this.title(nameB)}\n${inContext(a, b, all, this.context)}`);
     else io.stdout.write(`${head}--- ${labelA ?? this.title(nameA)}\n+++ ${labelB ?? this.title(nameB)}\n${unified(a, b, all, this.context)}`);
     return 1;
   }

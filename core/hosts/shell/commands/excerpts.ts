@@ -5,7 +5,7 @@ import type { Commands, ShellCommand } from "./command.ts";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import { statOf } from "./own-path.ts";
 import { piecesOf } from "./pieces.ts";
-import { allProcesses } from "./processes.ts";
+import { allProcesses } from "../process-list.ts";
 import { quoted } from "./quoted.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
@@ -176,7 +176,7 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
     for (let goesOn = follows && seen.size > 0; goesOn && !io.signal.aborted;) {
       await pause(FOLLOW_MS, io.signal);
       // what the process wrote last is still shown
-      goesOn = pid === undefined || allProcesses(shell).some((row) => row.pid === Number(pid));
+      goesOn = pid === undefined || allProcesses(shell.host).some((row) => row.pid === Number(pid));
       for (const [file, before] of seen) {
         // it may come back
         const length = lengthOf(file);

@@ -2,7 +2,8 @@
 import { arch } from "node:os";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { RELEASE } from "./resources.ts";
+import { RELEASE } from "../../kernel/machine.ts";
+import { skewOf } from "./felt-faults.ts";
 import { unitTime } from "./unit-status.ts";
 import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
@@ -58,8 +59,7 @@ const hostnamectl = manager("hostnamectl", "static no-ask-password", "status", {
   "set-hostname": nameOrRefusal,
 });
 
-/** A fault of the clock is one of etcd's own on this host: `date` tells true time. */
-const isTrue = ({ host, world }: ShellControl): boolean => !world.faults.list().some(({ id }) => id === `clock-skew:${host.name}`);
+const isTrue = (shell: ShellControl): boolean => skewOf(shell) === 0;
 
 const unsettable =
   (what: string): Verb =>
@@ -71,7 +71,7 @@ const unsettable =
 
 const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-system-clock", "status", {
   status: (io, shell) => {
-    const now = unitTime(Date.now());
+    const now = unitTime(Date.now() + skewOf(shell));
     return table(io, [
       ["Local time", now],
       ["Universal time", now],

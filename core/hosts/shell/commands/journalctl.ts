@@ -1,11 +1,13 @@
-/** journalctl over a host's journal: by unit, the last lines, since a time, and following. */
-import type { JournalLine } from "../world.ts";
+/** journalctl over a host's journal: by unit or boot, the last lines, since a time, and following. */
+import { bootsIn, KERNEL } from "../../kernel/log.ts";
+import { bootId } from "../../kernel/proc-files.ts";
+import type { JournalLine, ShellHost } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { journalText, journalTag } from "./unit-status.ts";
+import { journalText, journalTag, unitTime } from "./unit-status.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 const OPTIONS =
-  "unit,u: lines,n: since,S: until,U: output,o: grep,g: priority,p: identifier,t: follow,f no-pager reverse,r pager-end,e catalog,x boot,b full,l " +
+  "unit,u: lines,n: since,S: until,U: output,o: grep,g: priority,p: identifier,t: follow,f no-pager reverse,r pager-end,e catalog,x boot: list-boots dmesg,k full,l " +
   "all,a quiet,q no-tail no-hostname utc";
 
 const LEVELS = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
@@ -53,11 +55,31 @@ const FORMS: Readonly<Record<string, (line: JournalLine, host: string) => string
   "json-pretty": (line, host) => JSON.stringify(fieldsOf(line, host), null, "\t"),
 };
 
+/** `-b` takes a number if one follows, also one that looks like an option: as `--boot=N`. */
+function withBoot(argv: readonly string[]): string[] {
+  const words = [...argv];
+  for (let at = 0; at < words.length; at++) {
+    const [, before, own, behind] = /^(?:(-[aefklqrx]*)b|--boot)([-+]?\d+)?(?<=b|boot|\d)([a-z]*)$/.exec(words[at]!) ?? [];
+    if (behind === undefined) continue;
+    const next = own === undefined && behind === "" && /^[-+]?\d+$|^[\da-f]{32}$/.test(words[at + 1] ?? "") ? words.splice(at + 1, 1)[0] : undefined;
+    const letters = `${before ?? "-"}${behind}`;
+    words.splice(at, 1, `--boot=${own ?? next ?? "0"}`, ...(letters === "-" ? [] : [letters]));
+  }
+  return words;
+}
+
+function listBoots(boots: readonly (readonly JournalLine[])[], host: ShellHost): string {
+  const rows = boots.map(
+    (lines, at) => `${String(at + 1 - boots.length).padStart(3)} ${bootId(host, lines[0]!.at)} ${unitTime(lines[0]!.at)} ${unitTime(lines.at(-1)!.at)}\n`,
+  );
+  return `IDX ${"BOOT ID".padEnd(32)} ${"FIRST ENTRY".padEnd(27)} LAST ENTRY\n${rows.join("")}`;
+}
+
 /** Lines that -f and -e show of what is already there. */
 const TAIL = 10;
 
 const journalctl: ShellCommand = async (io, shell) => {
-  const options = new Arguments(io.argv, OPTIONS);
+  const options = new Arguments(withBoot(io.argv), OPTIONS);
   const wrong = options.unknown ?? options.incomplete;
   if (wrong !== undefined) {
     io.stderr.write(`journalctl: ${options.unknown === undefined ? `option '${wrong}' requires an argument` : `unrecognized option '${wrong}'`}\n`);
@@ -81,7 +103,7 @@ const journalctl: ShellCommand = async (io, shell) => {
     io.stderr.write(`lab: of journalctl's forms there are ${Object.keys(FORMS).join(", ")}\n`);
     return 1;
   }
-  const units = options.values("unit").map((unit) => (unit.includes(".") ? unit : `${unit}.service`));
+  const units = options.has("dmesg") ? [KERNEL] : options.values("unit").map((unit) => (unit.includes(".") ? unit : `${unit}.service`));
   const tags = options.values("identifier");
   const follow = options.has("follow");
   const pattern = options.value("grep");
@@ -98,9 +120,20 @@ const journalctl: ShellCommand = async (io, shell) => {
   let emit = (line: JournalLine): void => void fresh.push(line);
   const stop = follow ? shell.host.journal.follow((line) => emit(line)) : undefined;
   try {
-    let lines = (await shell.host.journal.read(units.length === 1 ? units[0] : undefined)).filter(
-      (line) => matches(line) && (since === undefined || line.at >= since) && (until === undefined || line.at <= until),
-    );
+    const boots = bootsIn(await shell.host.journal.read());
+    if (options.has("list-boots")) {
+      io.stdout.write(listBoots(boots, shell.host));
+      return 0;
+    }
+    // 0 is this one, -1 the one before, 1 the first
+    const boot = options.value("boot") ?? (options.has("dmesg") ? "0" : "all");
+    const named = boots.find((one) => bootId(shell.host, one[0]!.at) === boot);
+    const chosen = boot === "all" ? boots.flat() : boot === "0" ? (boots.at(-1) ?? []) : /^[-+]?\d{1,9}$/.test(boot) ? boots.at(Number(boot) - 1) : named;
+    if (chosen === undefined) {
+      io.stderr.write(`Data from the specified boot (${boot}) is not available: No such boot ID in journal\n`);
+      return 1;
+    }
+    let lines = chosen.filter((line) => matches(line) && (since === undefined || line.at >= since) && (until === undefined || line.at <= until));
     const count = options.value("lines") ?? (follow ? String(TAIL) : options.has("pager-end") ? "1000" : undefined);
     if (count !== undefined && count !== "all") lines = Number(count) === 0 ? [] : lines.slice(-Number(count));
     if (options.has("reverse")) lines.reverse();

@@ -1,80 +1,45 @@
-/** swapon, swapoff, sysctl and modprobe. A host has no kernel of its own: what is set is written down, for kubeadm and the kubelet to find. */
-import { dirname } from "node:path";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
-import type { ProgramIo } from "../../../programs/program.ts";
-import { SWAPS, SYSCTLS } from "../kernel-files.ts";
+/** swapon, swapoff, sysctl, modprobe and lsmod. */
+import { MODULES } from "../../kernel/proc-files.ts";
+import { applySetting, linesIn, listedSwaps, settingFiles, settingPath, usedSwaps, useSwaps, USUAL_SETTINGS } from "../../kernel/settings.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-
-const HEAD = "Filename\tType\tSize\tUsed\tPriority\n";
-/** As a host has them on which nobody has set anything. */
-const USUAL: Readonly<Record<string, string>> = {
-  "net.bridge.bridge-nf-call-ip6tables": "1",
-  "net.bridge.bridge-nf-call-iptables": "1",
-  "net.ipv4.ip_forward": "1",
-  "net.ipv4.ip_nonlocal_bind": "0",
-  "vm.swappiness": "60",
-};
-
-const linesOf = (io: ProgramIo, path: string): string[] =>
-  existsSync(io.path(path))
-    ? readFileSync(io.path(path), "utf8")
-        .split("\n")
-        .filter((line) => /^\s*[^#;\s]/.test(line))
-    : [];
-
-function put(io: ProgramIo, path: string, text: string): void {
-  mkdirSync(dirname(io.path(path)), { recursive: true });
-  writeFileSync(io.path(path), text);
-}
+import { tool } from "./tool.ts";
 
 const swap =
   (on: boolean): ShellCommand =>
-  async (io) => {
-    const used = linesOf(io, SWAPS)
-      .slice(1)
-      .map((line) => line.split("\t")[0]!);
-    const listed = linesOf(io, "/etc/fstab")
-      .map((line) => line.trim().split(/\s+/))
-      .flatMap(([name, , type]) => (type === "swap" ? [name!] : []));
+  async (io, { host: { files } }) => {
+    const used = usedSwaps(files);
     const all = io.argv.includes("-a") || io.argv.includes("--all");
-    const named = all ? (on ? listed : used) : io.argv.filter((word) => !word.startsWith("-"));
+    const named = all ? (on ? listedSwaps(files) : used) : io.argv.filter((word) => !word.startsWith("-"));
     if (on && !all && named.length === 0)
       io.stdout.write(used.length === 0 ? "" : `NAME      TYPE SIZE USED PRIO\n${used.map((name) => `${name} file   2G   0B   -2\n`).join("")}`);
-    else {
-      const now = on ? new Set([...used, ...named]) : used.filter((name) => !named.includes(name));
-      put(io, SWAPS, HEAD + [...now].map((name) => `${name}\tfile\t2097148\t0\t-2\n`).join(""));
-    }
+    else useSwaps(files, on ? new Set([...used, ...named]) : used.filter((name) => !named.includes(name)));
     return 0;
   };
 
-const sysctl: ShellCommand = async (io) => {
+const sysctl: ShellCommand = async (io, { host: { files } }) => {
   const has = (...flags: string[]): boolean => flags.some((one) => io.argv.includes(one));
   const words = io.argv.filter((word) => !word.startsWith("-"));
-  const folder = "/etc/sysctl.d";
-  const system = (): string[] =>
-    (existsSync(io.path(folder)) ? readdirSync(io.path(folder)) : [])
-      .filter((name) => name.endsWith(".conf"))
-      .sort()
-      .map((name) => `${folder}/${name}`);
-  const files = has("--system") ? [...system(), "/etc/sysctl.conf"] : has("-p", "--load") ? [words[0] ?? "/etc/sysctl.conf"] : undefined;
+  const sources = has("--system") ? settingFiles(files) : has("-p", "--load") ? [words[0] ?? "/etc/sysctl.conf"] : undefined;
   let code = 0;
-  for (const line of files?.flatMap((file) => linesOf(io, file)) ?? (has("-a", "--all") ? Object.keys(USUAL) : words)) {
-    const [name = "", value] = line.split("=").map((one) => one.trim());
-    const path = `${SYSCTLS}/${name.replaceAll(".", "/")}`;
-    if (value !== undefined) put(io, path, `${value}\n`);
-    const now = linesOf(io, path)[0] ?? USUAL[name];
-    if (now === undefined) io.stderr.write(`sysctl: cannot stat ${path}: No such file or directory\n`);
+  for (const line of sources?.flatMap((file) => linesIn(files, file, io.cwd)) ?? (has("-a", "--all") ? Object.keys(USUAL_SETTINGS) : words)) {
+    const name = applySetting(files, line);
+    const [now] = linesIn(files, settingPath(name));
+    if (now === undefined) io.stderr.write(`sysctl: cannot stat ${settingPath(name)}: No such file or directory\n`);
     else if (!has("-q")) io.stdout.write(has("-n") ? `${now}\n` : `${name} = ${now}\n`);
     code ||= Number(now === undefined);
   }
   return code;
 };
 
-/** What Kubernetes needs is built in. */
 const modprobe: ShellCommand = async (io) => {
-  const unknown = io.argv.find((word) => !/^(-.*|overlay|br_netfilter|nf_conntrack|ip_vs\w*)$/.test(word));
+  const unknown = io.argv.find((word) => !word.startsWith("-") && !Object.hasOwn(MODULES, word.replace(/^ip_vs\w*/, "ip_vs")));
   if (unknown !== undefined) io.stderr.write(`modprobe: FATAL: Module ${unknown} not found in directory /lib/modules\n`);
   return Number(unknown !== undefined);
 };
 
-export const commands: Commands = { swapon: swap(true), swapoff: swap(false), sysctl, modprobe };
+const lsmod = tool("lsmod", "", (call) => {
+  for (const [name, size, users = 0] of [["Module", "Size", "Used by"], ...Object.entries(MODULES)])
+    call.write(`${name.padEnd(19)} ${String(size).padStart(8)}  ${users}\n`);
+});
+
+export const commands: Commands = { swapon: swap(true), swapoff: swap(false), sysctl, modprobe, lsmod };

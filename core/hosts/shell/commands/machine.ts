@@ -1,10 +1,10 @@
-/** Small commands that tell of a machine and its terminal, as hostname, uptime, getconf and history. */
+/** Small commands that tell of a machine and its terminal, as hostname, getconf and history. */
+import { randomUUID } from "node:crypto";
+import { PAGE_BYTES, TICKS_PER_SECOND } from "../../kernel/usage.ts";
 import { quote } from "../language/quote.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { availableParallelism, loadavg, totalmem, uptime as upFor } from "node:os";
+import { availableParallelism, totalmem } from "node:os";
 import { type Tool, tool } from "./tool.ts";
-
-const PAGE_BYTES = 4096;
 
 const say =
   (make: (shell: Parameters<ShellCommand>[1]) => string): ShellCommand =>
@@ -43,19 +43,6 @@ const starter =
     return shell.runLine(words.map(quote).join(" "), io, {});
   };
 
-/** All hosts of a lab are up for as long as this machine is. */
-const uptime: ShellCommand = (io) => {
-  const minutes = Math.floor(upFor() / 60);
-  const [days, hours] = [Math.floor(minutes / 1440), Math.floor(minutes / 60) % 24];
-  const clock = `${hours === 0 ? `${minutes % 60} min` : `${String(hours).padStart(2)}:${String(minutes % 60).padStart(2, "0")}`}`;
-  io.stdout.write(
-    ` ${new Date().toISOString().slice(11, 19)} up ${days === 0 ? "" : `${days} day${days === 1 ? "" : "s"}, `}${clock},  1 user,  load average: ${loadavg()
-      .map((one) => one.toFixed(2))
-      .join(", ")}\n`,
-  );
-  return Promise.resolve(0);
-};
-
 const SETTINGS: Readonly<Record<string, () => number>> = {
   _NPROCESSORS_ONLN: availableParallelism,
   _NPROCESSORS_CONF: availableParallelism,
@@ -63,7 +50,7 @@ const SETTINGS: Readonly<Record<string, () => number>> = {
   PAGESIZE: () => PAGE_BYTES,
   PAGE_SIZE: () => PAGE_BYTES,
   LONG_BIT: () => 64,
-  CLK_TCK: () => 100,
+  CLK_TCK: () => TICKS_PER_SECOND,
   ARG_MAX: () => 2_097_152,
   HOST_NAME_MAX: () => 64,
   NAME_MAX: () => 255,
@@ -93,6 +80,6 @@ export const commands: Commands = {
   tty: tool("tty", "s,silent,quiet", tty, 2),
   nohup: starter([]),
   nice: starter(["-n"]),
-  uptime,
+  uuidgen: tool("uuidgen", "r,random", (call) => call.write(`${randomUUID()}\n`)),
   nproc: say(() => `${availableParallelism()}\n`),
 };

@@ -1,8 +1,11 @@
-/** lsof: who has a port or a file of this host open; and ulimit: how many a program may have. */
-import { readdirSync, readFileSync, readlinkSync, statSync } from "node:fs";
+/** lsof and fuser: who has a port or a file of this host open; and ulimit: how many a program may have. */
+import { statSync } from "node:fs";
+import { connectionsOf, listenersOf, type Socket } from "../../kernel/sockets.ts";
+import { descriptorsOf, ifKnown, limitsText, programName } from "../../kernel/usage.ts";
 import type { ProcessRow } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { hasOwnProcess } from "./usage.ts";
+import { statOf } from "./own-path.ts";
+import { type Tool, tool } from "./tool.ts";
 
 interface Row {
   readonly process: ProcessRow;
@@ -13,35 +16,21 @@ interface Row {
   readonly name: string;
 }
 
-function portsOf(process: ProcessRow, address: string): (Row & { readonly port: number })[] {
-  return (process.ports ?? []).map((port, at) => ({
-    process,
-    port,
-    fd: `${7 + at}u`,
-    type: "IPv4",
-    size: "0t0",
-    node: "TCP",
-    name: `${address}:${port} (LISTEN)`,
-  }));
+function socketRow({ process, fd, local, peer }: Socket): Row {
+  const name = `${local.host}:${local.port}${peer === undefined ? " (LISTEN)" : `->${peer.host}:${peer.port} (ESTABLISHED)`}`;
+  return { process, fd: `${fd}u`, type: "IPv4", size: "0t0", node: "TCP", name };
 }
 
-/** As this machine knows them; none where it has no /proc. */
+const socketsOf = ({ host, world }: ShellControl): Socket[] => [...listenersOf(host), ...(connectionsOf(host, world) ?? [])];
+
 function filesOf(process: ProcessRow, shell: ShellControl): Row[] {
-  if (!hasOwnProcess(process)) return [];
-  const folder = `/proc/${process.pid}/fd`;
-  try {
-    return readdirSync(folder).flatMap((fd): Row[] => {
-      const real = readlinkSync(`${folder}/${fd}`);
-      const name = shell.host.files.shown(real);
-      const info = name === real ? undefined : statSync(real, { throwIfNoEntry: false });
-      return info === undefined
-        ? []
-        : [{ process, fd: `${fd}u`, type: info.isDirectory() ? "DIR" : "REG", size: String(info.size), node: String(info.ino), name }];
-    });
-  } catch {
-    // it has just ended, or a file was closed meanwhile
-    return [];
-  }
+  return descriptorsOf(process).flatMap(({ fd, target }) => {
+    const name = shell.host.files.shown(target);
+    const info = name === target ? undefined : ifKnown(() => statSync(target));
+    return info === undefined
+      ? []
+      : [{ process, fd: `${fd}u`, type: info.isDirectory() ? "DIR" : "REG", size: String(info.size), node: String(info.ino), name }];
+  });
 }
 
 interface Asked {
@@ -52,12 +41,14 @@ interface Asked {
   readonly files: string[];
   readonly folders: string[];
   idsOnly: boolean;
+  /** "LISTEN", "ESTABLISHED"; "" for all */
+  state: string;
 }
 
 /** lsof joins its options in ways of its own: `-nPi:2379`, `-i :2379`, `-iTCP -sTCP:LISTEN`. */
 function asked(argv: readonly string[]): Asked | string {
   const words = [...argv];
-  const result: Asked = { place: undefined, pid: undefined, program: "", files: [], folders: [], idsOnly: false };
+  const result: Asked = { place: undefined, pid: undefined, program: "", files: [], folders: [], idsOnly: false, state: "" };
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const [, letters = "", rest = ""] = /^-([nPatl]*)(.*)$/.exec(word) ?? [];
     if (letters.includes("t")) result.idsOnly = true;
@@ -66,12 +57,11 @@ function asked(argv: readonly string[]): Asked | string {
     else if (rest.startsWith("i")) result.place = rest.slice(1) || (/^(tcp|udp|4)?[:@]/i.test(words[0] ?? "") ? words.shift()! : "");
     else if (rest.startsWith("p")) result.pid = rest.slice(1) || words.shift();
     else if (rest.startsWith("c")) result.program = rest.slice(1) || (words.shift() ?? "");
-    else if (rest !== "" && !rest.startsWith("s")) return rest[0]!;
+    else if (rest.startsWith("s")) result.state = (rest.slice(1) || (/^tcp:/i.test(words[0] ?? "") ? words.shift()! : "")).replace(/^tcp:/i, "").toUpperCase();
+    else if (rest !== "") return rest[0]!;
   }
   return result;
 }
-
-const programOf = (process: ProcessRow): string => process.command.split(" ")[0]!.split("/").at(-1)!;
 
 const lsof: ShellCommand = (io, shell) => {
   const wish = asked(io.argv);
@@ -84,24 +74,57 @@ const lsof: ShellCommand = (io, shell) => {
   const port = /:(\d+)$/.exec(place ?? "")?.[1];
   const processes = shell.host
     .processes()
-    .filter((one) => (pid === undefined || pid.split(",").includes(String(one.pid))) && programOf(one).startsWith(wish.program));
+    .filter((one) => (pid === undefined || pid.split(",").includes(String(one.pid))) && programName(one).startsWith(wish.program));
   const wanted = [...wish.files.map((word) => files.shown(files.real(word, io.cwd))), ...folders];
   const isWanted = ({ name }: Row): boolean => wanted.length === 0 || wanted.includes(name) || folders.some((folder) => name.startsWith(`${folder}/`));
   const rows: Row[] = [
     ...(place !== undefined ? [] : processes.flatMap((one) => filesOf(one, shell)).filter(isWanted)),
-    ...(wanted.length > 0 ? [] : processes.flatMap((one) => portsOf(one, shell.host.address)).filter((one) => port === undefined || one.port === Number(port))),
+    ...(wanted.length > 0 ? [] : socketsOf(shell))
+      .filter(({ process }) => processes.some(({ pid: own }) => own === process.pid))
+      .filter(({ local, peer }) => port === undefined || [local.port, peer?.port].includes(Number(port)))
+      .map(socketRow)
+      .filter(({ name }) => name.includes(`(${wish.state}`)),
   ];
   if (wish.idsOnly) io.stdout.write([...new Set(rows.map((row) => `${row.process.pid}\n`))].join(""));
   else if (rows.length > 0) {
     io.stdout.write("COMMAND     PID USER   FD   TYPE DEVICE SIZE/OFF     NODE NAME\n");
     for (const { process, fd, type, size, node, name } of rows) {
       io.stdout.write(
-        `${programOf(process).slice(0, 9).padEnd(9)} ${String(process.pid).padStart(5)} ${process.user.padEnd(5)} ${fd.padStart(4)}   ${type.padEnd(4)} ${(type === "IPv4" ? "0t0" : "254,1").padStart(6)} ${size.padStart(8)} ${node.padStart(8)} ${name}\n`,
+        `${programName(process).slice(0, 9).padEnd(9)} ${String(process.pid).padStart(5)} ${process.user.padEnd(5)} ${fd.padStart(4)}   ${type.padEnd(4)} ${(type === "IPv4" ? "0t0" : "254,1").padStart(6)} ${size.padStart(8)} ${node.padStart(8)} ${name}\n`,
       );
     }
   }
   return Promise.resolve(rows.length > 0 ? 0 : 1);
 };
+
+/** Numbers go to standard output and all else to standard error, so that `kill $(fuser 2379/tcp)` works. */
+function fuser(call: Tool): number {
+  const { io, shell } = call;
+  const { files } = shell.host;
+  let found = false;
+  for (const word of call.words) {
+    const port = (call.value("n") === "tcp" ? /^(\d+)/ : /^(\d+)\/tcp$/).exec(word)?.[1];
+    if (port === undefined && statOf(io, word) === undefined) io.stderr.write(`Specified filename ${word} does not exist.\n`);
+    const name = port === undefined ? files.shown(io.path(word)) : `${port}/tcp`;
+    const users = shell.host
+      .processes()
+      .filter((process) =>
+        port === undefined
+          ? filesOf(process, shell).some((row) => row.name === name)
+          : socketsOf(shell).some((one) => one.process.pid === process.pid && one.local.port === Number(port)),
+      );
+    const tells = users.length > 0 && !call.has("s");
+    if (tells && call.has("v") && !found) io.stderr.write(`${"".padEnd(21)}USER        PID ACCESS COMMAND\n`);
+    for (const [at, process] of tells ? users.entries() : []) {
+      if (at === 0 || call.has("v")) io.stderr.write(`${at === 0 ? `${name}:` : ""}`.padEnd(20) + (call.has("v") ? ` ${process.user.padEnd(9)}` : ""));
+      io.stdout.write(` ${String(process.pid).padStart(5)}`);
+      if (call.has("v") || at === users.length - 1) io.stderr.write(call.has("v") ? ` F.... ${programName(process)}\n` : "\n");
+    }
+    if (call.has("k")) for (const { pid } of users) shell.processes.signal(pid, "SIGKILL");
+    found ||= users.length > 0;
+  }
+  return Number(!found);
+}
 
 const LIMITS: Readonly<Record<string, readonly [title: string, unit: string, inProc: string]>> = {
   c: ["core file size", "blocks", "Max core file size"],
@@ -117,14 +140,9 @@ const LIMITS: Readonly<Record<string, readonly [title: string, unit: string, inP
 
 function limitOf(letter: string, hard: boolean): string {
   const [, unit, title] = LIMITS[letter]!;
-  let line: string | undefined;
-  try {
-    line = readFileSync("/proc/self/limits", "utf8")
-      .split("\n")
-      .find((one) => one.startsWith(title));
-  } catch {
-    // a system without /proc
-  }
+  const line = limitsText()
+    ?.split("\n")
+    .find((one) => one.startsWith(title));
   const value = line?.slice(title.length).trim().split(/\s+/)[hard ? 1 : 0] ?? "unlimited";
   return value === "unlimited" ? value : String(Math.floor(Number(value) / (unit === "kbytes" ? 1024 : unit === "blocks" ? 1024 : 1)));
 }
@@ -149,4 +167,4 @@ const ulimit: ShellCommand = (io, shell) => {
   return Promise.resolve(0);
 };
 
-export const commands: Commands = { lsof, ulimit };
+export const commands: Commands = { lsof, fuser: tool("fuser", "k,kill n,namespace: s,silent v,verbose", fuser), ulimit };

@@ -1,39 +1,18 @@
 /** pgrep, pidof, pkill and killall: over a host's services, and what its shells run. */
+import { programName } from "../../kernel/usage.ts";
+import { allProcesses } from "../process-list.ts";
 import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProcessRow } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { signalOf } from "../language/signals.ts";
 
-export function allProcesses(shell: ShellControl): ProcessRow[] {
-  const { host, processes } = shell;
-  return [
-    { pid: 1, user: "root", state: "Ss", startedAt: host.processes()[0]?.startedAt ?? Date.now(), command: "/sbin/init" },
-    ...host.processes(),
-    // a unit's shell is listed as that service
-    ...processes
-      .list()
-      .filter(({ line }) => !host.processes().some(({ command, state }) => command === line && state.endsWith("s")))
-      .map(({ process, line, startedAt }) => ({
-        pid: process.pid,
-        user: process.user.name,
-        state: process.stoppedBy === undefined ? "S" : "T",
-        startedAt,
-        command: line,
-      })),
-  ];
-}
-
-export function programName(row: ProcessRow): string {
-  return row.command.split(" ")[0]!.split("/").at(-1)!;
-}
-
 /** Lines that only lead to a process which is listed itself, or to the search: bash would have put that in their place. */
 const LEADING = /^(\S*sh (-c )?|sudo |nohup )*(\S*\/)?(etcd|kube-apiserver)( |$)|\b(pgrep|pkill|pidof|killall)\b/;
 
 function candidates(shell: ShellControl): ProcessRow[] {
   const services = shell.host.processes();
-  return allProcesses(shell).filter((row) => row.pid !== 1 && (services.some(({ pid }) => pid === row.pid) || !LEADING.test(row.command)));
+  return allProcesses(shell.host).filter((row) => row.pid !== 1 && (services.some(({ pid }) => pid === row.pid) || !LEADING.test(row.command)));
 }
 
 const CRITERIA = "f,full x,exact i,ignore-case n,newest o,oldest u,U,euid,uid: c,count F,pidfile:";

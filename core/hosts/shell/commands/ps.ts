@@ -2,9 +2,9 @@
 import { totalmem } from "node:os";
 import type { ProcessRow } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { allProcesses, programName } from "./processes.ts";
+import { allProcesses } from "../process-list.ts";
 import { unitTime } from "./unit-status.ts";
-import { usageOf } from "./usage.ts";
+import { programName, usageOf } from "../../kernel/usage.ts";
 
 const two = (value: number): string => String(value).padStart(2, "0");
 
@@ -90,7 +90,7 @@ function tableOf(rows: readonly ProcessRow[], formats: readonly string[]): strin
 
 const ps: ShellCommand = (io, shell) => {
   const [pid, program] = ["-p", "-C"].map((flag) => io.argv[io.argv.indexOf(flag) + 1 || Infinity]);
-  const rows = allProcesses(shell).filter(
+  const rows = allProcesses(shell.host).filter(
     (row) => (pid === undefined || pid.split(",").includes(String(row.pid))) && (program === undefined || programName(row) === program),
   );
   const formats = io.argv.flatMap((word, at) =>

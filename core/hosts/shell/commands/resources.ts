@@ -1,5 +1,7 @@
 /** free, uname and arch: what a host has of memory, and what it is. All hosts of a lab share this machine's. */
-import { arch, freemem, totalmem } from "node:os";
+import { freemem, totalmem } from "node:os";
+import { BUILD, MACHINE, RELEASE } from "../../kernel/machine.ts";
+import { SWAP_BYTES, usedSwaps } from "../../kernel/settings.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { type Tool, tool } from "./tool.ts";
 
@@ -11,24 +13,21 @@ function human(bytes: number, unit = ""): string {
   return `${value < 10 && step > 0 ? (Math.ceil(value * 10) / 10).toFixed(1) : Math.ceil(value)}${units[step]!}${step > 0 ? unit : ""}`;
 }
 
-const free: ShellCommand = (io) => {
+const free: ShellCommand = (io, shell) => {
   const flag = io.argv.join(" ");
   const unit = flag.includes("g") ? 1024 ** 3 : flag.includes("m") ? 1024 ** 2 : flag.includes("b") ? 1 : 1024;
   const shown = (bytes: number): string => (flag.includes("h") ? human(bytes, "i") : String(Math.floor(bytes / unit))).padStart(12);
-  const [total, left] = [totalmem(), freemem()];
+  const [total, left, swap] = [totalmem(), freemem(), usedSwaps(shell.host.files).length * SWAP_BYTES];
   io.stdout.write(`${" ".repeat(7)}${["total", "used", "free", "shared", "buff/cache", "available"].map((name) => name.padStart(12)).join("")}\n`);
-  io.stdout.write(`Mem:   ${[total, total - left, left, 0, 0, left].map(shown).join("")}\nSwap:  ${[0, 0, 0].map(shown).join("")}\n`);
+  io.stdout.write(`Mem:   ${[total, total - left, left, 0, 0, left].map(shown).join("")}\nSwap:  ${[swap, 0, swap].map(shown).join("")}\n`);
   return Promise.resolve(0);
 };
 
-export const RELEASE = "6.1.0-lab";
-
-export const MACHINE = { x64: "x86_64", arm64: "aarch64" }[arch() as string] ?? arch();
 const UNAME = "a,all s,kernel-name n,nodename r,kernel-release v,kernel-version m,machine p,processor i,hardware-platform o,operating-system";
 
 function uname(call: Tool): void {
   call.noMoreThan(0);
-  const parts = { s: "Linux", n: call.shell.host.name, r: RELEASE, v: "#1 SMP Quorum Lab", m: MACHINE, p: "unknown", i: "unknown", o: "GNU/Linux" };
+  const parts = { s: "Linux", n: call.shell.host.name, r: RELEASE, v: BUILD, m: MACHINE, p: "unknown", i: "unknown", o: "GNU/Linux" };
   const asked = Object.entries(parts).flatMap(([flag, text]) => ((call.has("a") ? text !== "unknown" : call.has(flag)) ? [text] : []));
   call.write(`${asked.join(" ") || parts.s}\n`);
 }

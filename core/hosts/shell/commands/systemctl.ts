@@ -2,6 +2,7 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ShellHost, UnitError, type UnitStatus } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
+import { shutDown } from "./power.ts";
 import { editUnit, revertUnit } from "./systemctl-edit.ts";
 import { fileState, listFiles, listTimers, listUnits, show } from "./systemctl-lists.ts";
 import { journalText, staleWarning, statusBlock } from "./unit-status.ts";
@@ -25,6 +26,7 @@ const systemctl: ShellCommand = async (io, shell) => {
   }
   const [verb = "list-units", ...names] = options.words;
   const host = shell.host;
+  if (verb === "reboot" || verb === "poweroff" || verb === "halt") return shutDown(io, shell, verb === "reboot");
   const needsUnit = ![
     "list-units",
     "list-unit-files",

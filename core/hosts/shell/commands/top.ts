@@ -1,8 +1,9 @@
 /** top: which program of a host is busy now, busiest first; `q` ends it. */
-import { availableParallelism, freemem, loadavg, totalmem } from "node:os";
+import { availableParallelism, freemem, totalmem } from "node:os";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { allProcesses, programName } from "./processes.ts";
-import { usageOf } from "./usage.ts";
+import { uptimeLine } from "./power.ts";
+import { allProcesses } from "../process-list.ts";
+import { programName, usageOf } from "../../kernel/usage.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 const OPTIONS = "delay,d: iterations,n: pid,p: sort-override,o: user,u: batch,b cmdline-toggle,c threads-show,H";
@@ -17,7 +18,7 @@ interface Sample {
 /** One picture, and what the next one compares with. */
 function picture(shell: ShellControl, before: Sample | undefined, pids: readonly string[]): { readonly text: string; readonly sample: Sample } {
   const at = Date.now();
-  const processes = allProcesses(shell).filter((one) => pids.length === 0 || pids.includes(String(one.pid)));
+  const processes = allProcesses(shell.host).filter((one) => pids.length === 0 || pids.includes(String(one.pid)));
   const rows = processes.map((process) => {
     const usage = usageOf(process);
     // the first picture tells the mean since each began, as top's does
@@ -29,9 +30,7 @@ function picture(shell: ShellControl, before: Sample | undefined, pids: readonly
   const [total, free] = [totalmem() / MIB, freemem() / MIB];
   const running = rows.filter((row) => row.busy > 1).length;
   const lines = [
-    `top - ${new Date(at).toISOString().slice(11, 19)},  1 user,  load average: ${loadavg()
-      .map((one) => one.toFixed(2))
-      .join(", ")}`,
+    `top - ${uptimeLine(shell)}`,
     `Tasks: ${String(rows.length).padStart(3)} total, ${String(running).padStart(3)} running, ${String(rows.length - running).padStart(3)} sleeping,   0 stopped,   0 zombie`,
     `%Cpu(s): ${all.toFixed(1).padStart(4)} us, ${Math.max(0, 100 - all)
       .toFixed(1)

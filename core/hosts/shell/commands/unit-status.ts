@@ -1,4 +1,5 @@
 /** How systemctl shows a unit. */
+import { KERNEL } from "../../kernel/log.ts";
 import { posix } from "node:path";
 import { formatSpan } from "../../../ground/schedule/time-span.ts";
 import type { JournalLine, UnitStatus } from "../world.ts";
@@ -39,7 +40,7 @@ export function journalTag(line: JournalLine): string {
 }
 
 export function journalText(line: JournalLine, host: string): string {
-  return `${journalTime(line.at)} ${host} ${journalTag(line)}[${line.pid}]: ${line.text}`;
+  return `${journalTime(line.at)} ${host} ${journalTag(line)}${line.unit === KERNEL ? "" : `[${line.pid}]`}: ${line.text}`;
 }
 
 const ESC = { green: "\x1b[0;1;32m", red: "\x1b[0;1;31m", off: "\x1b[0m", none: "" } as const;

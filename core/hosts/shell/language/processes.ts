@@ -204,7 +204,13 @@ export interface ProcessRow {
 }
 
 /** One for all shells of a host. */
-const tables = new WeakMap<ShellHost, { nextPid: number; readonly rows: Map<number, ProcessRow> }>();
+const tables = new WeakMap<ShellHost, { nextPid: number; readonly rows: Map<number, ProcessRow>; readonly logins: Set<Processes> }>();
+
+/** What the shells of a host run, and the numbers of those shells themselves. */
+export function shellProcesses(host: ShellHost): { readonly rows: readonly ProcessRow[]; readonly logins: readonly number[] } {
+  const { rows, logins = [] } = tables.get(host) ?? {};
+  return { rows: [...(rows?.values() ?? [])], logins: [...logins].flatMap(({ login }) => login?.pid ?? []) };
+}
 
 /** A host's processes as one login has them: it sees all, and what it has started itself ends with it. */
 export class Processes {
@@ -216,7 +222,8 @@ export class Processes {
   private readonly own = new Map<Process, Promise<unknown>>();
 
   constructor(private readonly host: ShellHost) {
-    this.table = tables.get(host) ?? { nextPid: 2001, rows: new Map<number, ProcessRow>() };
+    this.table = tables.get(host) ?? { nextPid: 2001, rows: new Map<number, ProcessRow>(), logins: new Set<Processes>() };
+    this.table.logins.add(this);
     tables.set(host, this.table);
   }
 
@@ -277,7 +284,16 @@ export class Processes {
     clearTimeout(timer);
   }
 
+  /** The host goes down: all jobs end, and the lines that its other shells are running. */
+  endOthers(): void {
+    for (const other of this.table.logins) {
+      for (const process of other.own.keys()) process.kill("SIGTERM");
+      if (other !== this) other.login?.process.kill("SIGTERM");
+    }
+  }
+
   async endAll(): Promise<void> {
+    this.table.logins.delete(this);
     for (const process of this.own.keys()) process.kill("SIGTERM");
     await Promise.all(this.own.values());
   }

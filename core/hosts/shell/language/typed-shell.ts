@@ -1,4 +1,5 @@
 /** A host's shell as somebody sits at it: whole commands come one after the other, and it remembers what they leave behind. */
+import { kernelSays } from "../../kernel/log.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Jobs } from "../jobs.ts";
 import type { ShellTerminal } from "../terminal.ts";
@@ -85,6 +86,7 @@ export class TypedShell {
       for (const statement of reading.script.commands) await asUser(this.options.user, () => this.evaluator.statement(statement, true));
     } catch (jump) {
       if (process.isOutOfMemory) {
+        kernelSays(this.options.host.journal, `Out of memory: Killed process ${process.pid} (bash)`);
         shell.say(2, "Killed (out of memory)\n");
         shell.status = exitCodeOf("KILL");
       } else if (jump instanceof ExitJump) await this.end(jump.status);

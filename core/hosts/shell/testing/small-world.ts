@@ -5,6 +5,7 @@ import { join } from "node:path";
 import type { Program } from "../../../programs/program.ts";
 import { plainAddressBook } from "../../../ground/platform/address-book.ts";
 import { CapturingTerminal } from "../terminal.ts";
+import { procFolderOf } from "../process-list.ts";
 import { ShellSession } from "../shell-session.ts";
 import { type FaultRow, type JournalLine, type ShellHost, type ShellWorld, type UnitActivity, UnitError, type UnitStatus } from "../world.ts";
 import { HostTree } from "../../files/host-tree.ts";
@@ -35,8 +36,8 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       io.stdout.write(`${name} ran\n`);
       return Promise.resolve(0);
     };
-  const put = (id: string, text: string): FaultRow => {
-    const row = { id, text, since: 0 };
+  const put = (id: string, text: string, amount = 0): FaultRow => {
+    const row = { id, text, since: 0, amount };
     faults.set(id, row);
     return row;
   };
@@ -45,7 +46,8 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
   function host(name: string, at: number): ShellHost {
     const root = join(folder, name);
     mkdirSync(root);
-    const files = new HostTree(root);
+    const proc = procFolderOf(root, () => hosts[at]!);
+    const files = new HostTree(root, (names) => proc.refresh(names));
     owners.push(openOwners(files, `${root}.owners`));
     for (const path of ["etc/etcd", "var/lib/etcd", "usr/local/bin", "usr/local/share/ca-certificates"]) mkdirSync(join(root, path), { recursive: true });
     for (const path of ["root/etcdctl", "usr/local/bin/etcdctl"]) writeFileSync(join(root, path), '#!/bin/sh\n/usr/bin/etcdctl "$@"\n', { mode: 0o755 });
@@ -84,6 +86,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       name,
       address: `127.0.1.${at + 1}`,
       clientUrl: `http://127.0.1.${at + 1}:2379`,
+      bootedAt: Date.now(),
       files,
       addressBook: plainAddressBook,
       services: {
@@ -130,15 +133,16 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
     host: (name) => hosts.find((one) => one.name === name || one.address === name || one.name.replace("m", "host") === name),
     programs: { etcdctl: talk("etcdctl"), etcdutl: talk("etcdutl"), ...programs },
     faults: {
-      link: (from, to, kind, amount) => put(`${kind}:${from}>${to}`, `${from} to ${to}: ${kind} ${amount}`),
-      disk: (on, kind, amount) => put(`${kind}:${on}`, `${on}: ${kind} ${amount}`),
+      link: (from, to, kind, amount) => put(`${kind}:${from}>${to}`, `${from} to ${to}: ${kind} ${amount}`, amount),
+      disk: (on, kind, amount) => put(`${kind}:${on}`, `${on}: ${kind} ${amount}`, amount),
       pace: (slowdown) => void calls.push(`pace ${slowdown}`),
       isolate: (on) => void put(`isolate:${on}`, `${on} is alone`),
       partition: (side) => void put(`partition:${side.join("+")}`, `${side.join(" and ")} on one side`),
-      skew: (on, skewMs) => void put(`clock-skew:${on}`, `${on} is ${skewMs} ms ahead`),
+      skew: (on, skewMs) => void put(`clock-skew:${on}`, `${on} is ${skewMs} ms ahead`, skewMs),
       flip: (on, { file, region, offset, bit }) => Promise.resolve(put(`flipped-bit:${on}`, `${on}: ${file} ${region} ${offset} ${bit}`)),
       damage: (on, kind) => Promise.resolve(put(`${kind}:${on}`, `${on}: ${kind}`)),
       powerOff: (on) => Promise.resolve(void put(`off:${on}`, `${on} is switched off`)),
+      shutDown: (on, reboots) => void calls.push(`${reboots ? "reboot" : "shut down"} ${on}`),
       kill: (on) => void calls.push(`kill ${on}`),
       pause: (on) => void calls.push(`pause ${on}`),
       resume: (on) => void calls.push(`resume ${on}`),

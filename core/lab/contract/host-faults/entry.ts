@@ -39,6 +39,8 @@ export interface DiskFaultEntry extends Common {
   readonly amount?: Amount & { /** of the slider */ readonly label: string; readonly hint: string };
   /** while it is in force */
   text(host: string, amount: number): string;
+  /** what `dmesg` shows of it */
+  readonly kernel?: readonly string[];
   apply(disk: DiskFault, amount: number): DiskFault;
 }
 

@@ -1,0 +1,19 @@
+/** What every host of a lab says that it is. */
+import { createHash } from "node:crypto";
+import { arch } from "node:os";
+
+export const RELEASE = "6.1.0-lab";
+export const BUILD = "#1 SMP Quorum Lab";
+export const MACHINE = { x64: "x86_64", arm64: "aarch64" }[arch() as string] ?? arch();
+
+/** Its one file system, which is a folder of this machine's. */
+export const DISK = { name: "vda", source: "/dev/vda1", type: "ext4", target: "/", options: "rw,relatime" } as const;
+
+/** 32 hexadecimal digits, the same for the same words. */
+export function idOf(...words: readonly (string | number)[]): string {
+  return createHash("sha256").update(words.join(" ")).digest("hex").slice(0, 32);
+}
+
+export function asUuid(id: string): string {
+  return id.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+}

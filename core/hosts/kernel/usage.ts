@@ -1,0 +1,63 @@
+/** What a host's programs take of this machine, where it tells (proc(5)). */
+import { readdirSync, readFileSync, readlinkSync } from "node:fs";
+import type { ProcessRow } from "../shell/world.ts";
+
+export const TICKS_PER_SECOND = 100;
+export const PAGE_BYTES = 4096;
+/** Programs with a process of their own; the others run inside the lab's, under ids that it made up. */
+const OWN_PROCESS = /(^|\/)(etcd|kube-apiserver)( |$)/;
+
+interface Usage {
+  readonly cpuSeconds: number;
+  readonly threads: number;
+  readonly virtualBytes: number;
+  readonly residentBytes: number;
+}
+
+const NO_USAGE: Usage = { cpuSeconds: 0, threads: 1, virtualBytes: 0, residentBytes: 0 };
+
+/** @returns undefined where the process has ended, the file was closed, or this system has no /proc */
+export function ifKnown<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch {
+    return undefined;
+  }
+}
+
+export function programName(row: ProcessRow): string {
+  return row.command.split(" ")[0]!.split("/").at(-1)!;
+}
+
+/** A shell's line may name such a program too, but its number means nothing to this machine. */
+const hasOwnProcess = (row: ProcessRow): boolean => row.ports !== undefined && OWN_PROCESS.test(row.command);
+
+export function usageOf(row: ProcessRow): Usage {
+  const text = hasOwnProcess(row) ? ifKnown(() => readFileSync(`/proc/${row.pid}/stat`, "utf8")) : undefined;
+  if (text === undefined) return NO_USAGE;
+  // the name in brackets may hold anything; after it come state, ppid, ...
+  const fields = text
+    .slice(text.lastIndexOf(")") + 2)
+    .split(" ")
+    .map(Number);
+  return {
+    cpuSeconds: (fields[11]! + fields[12]!) / TICKS_PER_SECOND,
+    threads: fields[17]!,
+    virtualBytes: fields[20]!,
+    residentBytes: fields[21]! * PAGE_BYTES,
+  };
+}
+
+/** What it has open: paths of this machine, and names such as `socket:[123]`. */
+export function descriptorsOf(row: ProcessRow): { readonly fd: number; readonly target: string }[] {
+  const folder = `/proc/${row.pid}/fd`;
+  return ((hasOwnProcess(row) ? ifKnown(() => readdirSync(folder)) : undefined) ?? []).flatMap((fd) => {
+    const target = ifKnown(() => readlinkSync(`${folder}/${fd}`));
+    return target === undefined ? [] : [{ fd: Number(fd), target }];
+  });
+}
+
+/** A program that is started on a host has the lab's own. */
+export function limitsText(): string | undefined {
+  return ifKnown(() => readFileSync("/proc/self/limits", "utf8"));
+}

@@ -1,0 +1,102 @@
+/** The tools that examine a host, beside the machine's own. What they measure differs, so their forms are compared, and what scripts cut out of them. */
+import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { type AddressInfo, connect, createServer } from "node:net";
+import { afterAll, describe, expect, it } from "vitest";
+import { runLines, smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
+
+const world = smallWorld();
+afterAll(() => world.remove());
+const home = world.host("m1")!.files.real("/root");
+
+const real = (line: string): string => spawnSync("bash", ["-c", `PATH=$PATH:/usr/sbin:/sbin; ${line}`], { cwd: home, encoding: "utf8" }).stdout;
+const own = async (line: string): Promise<string> => (await runLines(world, line)).out;
+const lacks = (line: string): boolean => real(`${line} > /dev/null 2>&1 && echo yes`) === "";
+
+describe.skipIf(lacks("fio --version"))("fio (apt-get install fio)", () => {
+  const JOB = "fio --rw=write --ioengine=sync --fdatasync=1 --size=230000 --bs=2300 --name=mytest --unlink=1";
+  const form = (text: string): string[] =>
+    text
+      .replace(/: \w{3} \w{3} .* \d{4}$/m, "")
+      .replace(/\([num]sec\)/g, "(UNIT)")
+      .replace(/(?<![\d.])[\d.]+(?![\d.]|th)([KkM]i?)?/g, "N")
+      .replace(/\[ +/g, "[")
+      .split("\n");
+
+  it("has the real one's lines in their order, without those of what it does not measure", async () => {
+    const ours = form(await own(JOB)).filter(Boolean);
+    expect(form(real(JOB)).filter((line) => ours.includes(line))).toEqual(ours);
+    expect(ours).toContain("    sync percentiles (UNIT):");
+  });
+
+  it("has no field in JSON that the real one lacks", async () => {
+    const paths = `${JOB} --output-format=json | jq -r 'paths(scalars) | join("/")'`;
+    const ours = (await own(paths)).split("\n");
+    expect(real(paths).split("\n")).toEqual(expect.arrayContaining(ours));
+    expect(ours).toContain("jobs/0/sync/lat_ns/percentile/99.000000");
+    const cut = `${JOB} --output-format=json | grep -c '"99.000000" : [0-9]'; ${JOB} --output-format=json | jq .jobs[0].write.io_bytes`;
+    expect(await own(cut)).toBe(real(cut));
+  });
+});
+
+describe.skipIf(lacks("ping -c1 127.0.0.1"))("ping (apt-get install iputils-ping)", () => {
+  it.each(["ping -c 2 -i 0.2 127.0.0.1", "ping -qc1 -s 100 localhost -4", "ping -c 0 localhost 2>&1", "ping -c x localhost 2>&1"])("%s", async (line) => {
+    const form = (text: string): string => text.replace(/(?<=time[= ]| = |\/)\d[\d.]*/g, "N");
+    expect(form(await own(`${line}; echo $?`))).toBe(form(real(`${line}; echo $?`)));
+  });
+});
+
+describe.skipIf(lacks("ss -V && netstat -V && fuser -V"))("sockets (apt-get install iproute2 net-tools psmisc)", () => {
+  it("are told as the machine's programs tell them", async () => {
+    const host = world.host("m1")!;
+    const server = createServer().listen({ host: host.address, port: 0, backlog: 4096 });
+    await once(server, "listening");
+    const { port } = server.address() as AddressInfo;
+    const client = connect({ host: host.address, port, localAddress: host.address });
+    await Promise.all([once(client, "connect"), once(server, "connection")]);
+    // this process stands for the host's etcd
+    host.processes = () => [{ pid: process.pid, ports: [port], user: "root", state: "S", startedAt: 0, command: "etcd" }];
+    try {
+      for (const line of [
+        `ss -tn 'sport = :${port} or dport = :${port}' | awk 'NR > 1 {print $1, $2, $3, $4, $5}' | sort`,
+        `ss -tulpn sport = :${port} | awk 'NR > 1 {print $1, $2, $5, $6}'`,
+        `ss -Htn state established '( dport = :${port} )' | awk '{print $3, $4}'`,
+        `ss -Htan src ${host.address}:${port} | awk '{print $1, $5}'; ss -Hun sport = :${port}`,
+        `ss -Htnp dport = :${port} | grep -o 'pid=.*'`,
+        `netstat -tan | grep -e Proto -e Active -e :${port} | sort; netstat -lnt | grep -c :${port}; netstat -tn | head -1`,
+        `fuser ${port}/tcp 2> /dev/null; fuser -s -n tcp ${port}; echo " $?"`,
+      ])
+        expect(`${line}\n${await own(line)}`).toBe(`${line}\n${real(line)}`);
+    } finally {
+      client.destroy();
+      server.close();
+    }
+  });
+});
+
+describe.skipIf(lacks("findmnt --version"))("findmnt and namei (util-linux)", () => {
+  it.each(["", "-no SOURCE,FSTYPE /", "-rn -t ext4", "-t xfs", "/dev/vda1 -o target"])("findmnt %s reads the host's table as ours does", async (options) => {
+    writeFileSync(`${home}/mounts`, await own("cat /proc/mounts"));
+    expect(await own(`findmnt ${options}; echo $?`)).toBe(real(`findmnt -F mounts ${options}; echo $?`));
+  });
+
+  it("namei walks a path", async () => {
+    await own("mkdir -p a/b; chmod 750 a/b; touch a/b/f; ln -s a/b l");
+    const line = "namei l/f; namei -m a/../l/f; namei -l l/f | cut -c1-10; namei a/nosuch/f; echo $?";
+    expect(await own(line)).toBe(real(line));
+  });
+});
+
+describe.skipIf(lacks("command -v ssh-keygen"))("ssh-keygen (apt-get install openssh-client)", () => {
+  it.each(["ed25519", "rsa -b 2048"])("makes keys of -t %s that the real one signs with", async (type) => {
+    const told = await own(`rm -f id id.*; ssh-keygen -t ${type} -N '' -f id`);
+    expect(real("ssh-keygen -y -f id")).toBe(await own("cat id.pub"));
+    expect(told).toContain(real("ssh-keygen -l -f id.pub").split(" ").slice(1, 3).join(" "));
+    const signed = "echo a | ssh-keygen -Y sign -f id -n lab > id.sig; echo a | ssh-keygen -Y check-novalidate -n lab -s id.sig";
+    expect(real(signed)).toMatch(/^Good "lab" signature/);
+    expect(await own("ssh-copy-id -i id m2 > /dev/null; ssh-copy-id -i id.pub root@m2 > /dev/null; ssh m2 cat .ssh/authorized_keys | grep -cFf id.pub")).toBe(
+      "1\n",
+    );
+  });
+});
