@@ -154,7 +154,7 @@ describe("a lab", () => {
     expect(await said(after, "m3")).toBe("inactive\n60\n0\n1\n1\n");
     const boots =
       "journalctl --list-boots | cut -c1-3; for b in -b '-b -1' -b1 --boot=2; do journalctl -q $b -u passing | grep -c Started; done; journalctl -b -2";
-    expect(await said(boots, "m3")).toMatch(/^IDX\n -1\n  0\n0\n1\n1\n0\nData from the specified boot \(-2\) is not available/);
+    expect(await said(boots, "m3")).toMatch(/^IDX\n -1\n {2}0\n0\n1\n1\n0\nData from the specified boot \(-2\) is not available/);
   });
   it("reboots a host in good order: a connection to it ends, its console waits, and what is not enabled stays down", { timeout: 60_000 }, async () => {
     const { lab, members } = await make();

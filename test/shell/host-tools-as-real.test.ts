@@ -1,9 +1,10 @@
 /** The tools that examine a host, beside the machine's own. What they measure differs, so their forms are compared, and what scripts cut out of them. */
-import { spawnSync } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
-import { afterAll, describe, expect, it } from "vitest";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { runLines, smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
 
 const world = smallWorld();
@@ -40,7 +41,7 @@ describe.skipIf(lacks("fio --version"))("fio (apt-get install fio)", () => {
   });
 });
 
-describe.skipIf(lacks("ping -c1 127.0.0.1"))("ping (apt-get install iputils-ping)", () => {
+describe.skipIf(lacks("ping -V && ping -c1 127.0.0.1"))("ping (apt-get install iputils-ping)", () => {
   it.each(["ping -c 2 -i 0.2 127.0.0.1", "ping -qc1 -s 100 localhost -4", "ping -c 0 localhost 2>&1", "ping -c x localhost 2>&1"])("%s", async (line) => {
     const form = (text: string): string => text.replace(/(?<=time[= ]| = |\/)\d[\d.]*/g, "N");
     expect(form(await own(`${line}; echo $?`))).toBe(form(real(`${line}; echo $?`)));
@@ -72,6 +73,42 @@ describe.skipIf(lacks("ss -V && netstat -V && fuser -V"))("sockets (apt-get inst
       client.destroy();
       server.close();
     }
+  });
+});
+
+describe.skipIf(lacks("nc -h"))("nc and /dev/tcp (apt-get install netcat-openbsd)", () => {
+  const { address } = world.host("m2")!;
+  // it answers each line in capitals, and closes after "bye"
+  const server = createServer((socket) => {
+    socket.on("error", () => undefined);
+    socket.on("data", (data) => (data.includes("bye") ? socket.end(data.toString().toUpperCase()) : socket.write(data.toString().toUpperCase())));
+  });
+  beforeAll(() => once(server.listen(0, address), "listening"));
+  afterAll(() => void server.close());
+
+  it.each([
+    "nc -z $host $port; echo $?; nc -z $host 7; echo $?; nc -z $host 7 $port; echo $?; nc -nzv $host 7-8; nc -nzv -w 5 $host $port",
+    "echo bye | nc $host $port; echo hello | nc -N $host $port; echo $?; nc -z $host 70000; echo $?",
+    "echo > /dev/tcp/$host/$port && echo open; (: < /dev/tcp/$host/7) 2>&1 | sed 's/^.*line [0-9]*: //; s/^bash: //'",
+    "exec 3<> /dev/tcp/$host/$port; echo one >&3; read -r a <&3; echo bye >&3; cat <&3; exec 3<&-; echo $a",
+    'timeout 10 bash -c "cat < /dev/null > /dev/tcp/$host/$port"; echo $?',
+  ])("%s", async (line) => {
+    const script = `exec 2>&1; host=${address} port=${(server.address() as AddressInfo).port}; ${line}`;
+    expect(await own(script)).toBe((await promisify(execFile)("bash", ["-c", script])).stdout);
+  });
+});
+
+describe.skipIf(lacks("ps -V && free -V"))("ps and free (apt-get install procps)", () => {
+  const job = "sleep 60 & job=$!; until ps -p $job -o args= | grep -q ^sleep; do :; done";
+  it.each([
+    "for form in '' -f u axw -e aux -ef -aux; do ps $form -p $job | head -1 | xargs; done; ps $job | head -1 | xargs",
+    "ps -p $job -o pid= | xargs | grep -cx $job; ps -p$job -o comm=,args= | xargs; ps -o comm,nlwp -p $job | xargs",
+    'ps -p $job --no-headers -o comm; ps h -o comm $job; ps -fp $job | wc -l; ps axo pid,comm | grep -c "^ *$job sleep"',
+    "ps -p $$ > /dev/null; echo $?; ps -p 4000000 | wc -l; ps -p 4000000 > /dev/null; echo $?; ps -p x 2>&1 | head -1",
+    'ps -p $job,1 -o pid= --sort=-pid | xargs | grep -cx "$job 1"; ps -p $job -o pid=N,euser,etime,etimes,lstart,s,tty,rss,uid | head -1 | xargs',
+    "free | head -1; free -mt | cut -c1-6; free -h | awk '/Mem/ {print $2}'; free --mega | awk '/Mem/ {print $2}'; free -g | awk '/Mem/ {print $2}'",
+  ])("%s", async (line) => {
+    expect(await own(`${job}; ${line}; kill $job`)).toBe(real(`${job}; ${line}; kill $job`));
   });
 });
 

@@ -5,8 +5,17 @@ import { BUILD, RELEASE } from "./machine.ts";
 export const KERNEL = "kernel";
 export const BANNER = `Linux version ${RELEASE} ${BUILD}`;
 
+/** Of syslog, from 0. */
+export const LEVELS = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
+
+/** @returns -1 where it is none */
+export function levelNamed(name: string): number {
+  return /^[0-7]$/.test(name) ? Number(name) : LEVELS.indexOf(name.replace(/^error$/, "err").replace(/^warn$/, "warning"));
+}
+
+/** But for its first words, it speaks of errors only. */
 export function kernelSays(journal: JournalDesk, text: string): void {
-  journal.add(KERNEL, 0, text);
+  journal.add(KERNEL, 0, text, undefined, levelNamed(text === BANNER ? "notice" : "err"));
 }
 
 /** Oldest first. Of the oldest the journal may have lost the beginning. */

@@ -54,7 +54,8 @@ export const settingPath = (name: string): string => `/proc/sys/${name.replaceAl
 /** @param line `name = value`, or a name alone @returns the name */
 export function applySetting(files: HostFiles, line: string): string {
   const [name = "", value] = line.split("=").map((one) => one.trim());
-  if (value !== undefined) put(files, settingPath(name), `${value}\n`);
+  // a kernel has a thousand settings, so any name counts that begins as one of them
+  if (value !== undefined && /^(abi|debug|dev|fs|kernel|net|user|vm)[./]./.test(name)) put(files, settingPath(name), `${value}\n`);
   return name;
 }
 

@@ -7,7 +7,7 @@ export const PAGE_BYTES = 4096;
 /** Programs with a process of their own; the others run inside the lab's, under ids that it made up. */
 const OWN_PROCESS = /(^|\/)(etcd|kube-apiserver)( |$)/;
 
-interface Usage {
+export interface Usage {
   readonly cpuSeconds: number;
   readonly threads: number;
   readonly virtualBytes: number;

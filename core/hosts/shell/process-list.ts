@@ -22,8 +22,12 @@ export function allProcesses(host: ShellHost): ProcessRow[] {
   ];
 }
 
-/** Its /proc, where `$$` is found too. @param root of its tree */
+/** The shells themselves, whose numbers are `$$`. */
+export function loginsOf(host: ShellHost): ProcessRow[] {
+  return shellProcesses(host).logins.map((pid) => ({ pid, user: "root", state: "Ss", startedAt: host.bootedAt, command: "bash" }));
+}
+
+/** @param root of the host's tree */
 export function procFolderOf(root: string, host: () => ShellHost): ProcFolder {
-  const login = (pid: number): ProcessRow => ({ pid, user: "root", state: "S", startedAt: host().bootedAt, command: "bash" });
-  return new ProcFolder(root, () => procOf(host(), [...shellProcesses(host()).logins.map(login), ...allProcesses(host())]));
+  return new ProcFolder(root, () => procOf(host(), [...loginsOf(host()), ...allProcesses(host())]));
 }

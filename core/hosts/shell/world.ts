@@ -144,6 +144,8 @@ export interface UnitStatus {
   readonly result: string;
   /** systemd's word for it: success, exit-code, signal, timeout, resources */
   readonly outcome?: string;
+  /** by its policy, since somebody started it */
+  readonly restarts?: number;
   /** of the main process that ended */
   readonly lastPid?: number;
   /** its files cannot be used: it runs on as it was, and is not started again */
@@ -214,10 +216,12 @@ export interface JournalLine {
   readonly text: string;
   /** who writes, where it is not the unit: a program's name, logger's tag */
   readonly tag?: string;
+  /** syslog's, from 0 for an emergency, where who wrote it has said one */
+  readonly level?: number;
 }
 
 export interface JournalDesk {
-  add(unit: string, pid: number, text: string, tag?: string): void;
+  add(unit: string, pid: number, text: string, tag?: string, level?: number): void;
   /** oldest first */
   read(unit?: string): Promise<readonly JournalLine[]>;
   /** returns the way to stop */

@@ -27,9 +27,9 @@ export class Journal implements JournalDesk {
     this.bytes = existsSync(file) ? statSync(file).size : 0;
   }
 
-  add(unit: string, pid: number, text: string, tag?: string): void {
+  add(unit: string, pid: number, text: string, tag?: string, level?: number): void {
     const kept = text.length > LINE_CHARS_MAX ? `${text.slice(0, LINE_CHARS_MAX)}…` : text;
-    const line: JournalLine = { at: this.clock.now(), unit, pid, text: kept, ...(tag !== undefined && { tag }) };
+    const line: JournalLine = { at: this.clock.now(), unit, pid, text: kept, ...(tag !== undefined && { tag }), ...(level !== undefined && { level }) };
     this.lines.push(line);
     if (this.lines.length > LINES_IN_MEMORY * 1.25) this.lines = this.lines.slice(-LINES_IN_MEMORY);
     this.pending.push(line);

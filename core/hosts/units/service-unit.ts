@@ -86,6 +86,7 @@ export class ServiceUnit implements HostUnit {
       statusText: this.running?.status() ?? "",
       result: this.result,
       outcome: this.outcome,
+      restarts: this.restartCount,
       ...(this.lastPid !== undefined && { lastPid: this.lastPid }),
       ...(this.flaw !== undefined && { flaw: this.flaw }),
       user: this.user,

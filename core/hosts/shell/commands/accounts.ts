@@ -1,7 +1,7 @@
 /** Users and groups of a host: guides that install etcd begin with `groupadd --system etcd` and `useradd ... etcd`. */
 import { chownSync, existsSync, mkdirSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
-import type { Database } from "../accounts.ts";
+import { Accounts, type Database } from "../accounts.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 
@@ -99,5 +99,9 @@ export const commands: Commands = {
   adduser: useradd,
   usermod,
   id,
+  groups: async (io, shell) => {
+    if (io.argv[0] !== undefined && new Accounts(shell.host.files).user(io.argv[0]) !== undefined) io.stdout.write(`${io.argv[0]} : `);
+    return id({ ...io, argv: ["-Gn", ...io.argv] }, shell);
+  },
   whoami: (io, shell) => id({ ...io, argv: ["-un"] }, shell),
 };

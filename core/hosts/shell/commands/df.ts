@@ -69,6 +69,7 @@ function df(call: Tool): void {
     if (field === "avail") return short || call.has("output") ? "Avail" : TITLES.avail;
     return field === "pcent" && call.has("P") ? "Capacity" : TITLES[field];
   };
+  if (call.values("x").includes(DISK.type) || (call.has("t") && !call.values("t").includes(DISK.type))) throw new Refusal("no file systems processed");
   const rows = [fields.map(title)];
   for (const path of call.words.length === 0 ? ["/"] : call.words) {
     let disk;

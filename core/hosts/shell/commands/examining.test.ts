@@ -80,6 +80,30 @@ describe("a link", () => {
   });
 });
 
+describe("beyond the lab", () => {
+  it("there is nothing for nc and /dev/tcp", async () => {
+    expect(await said("nc -z example.invalid 80; nc -z 127.999.0.1 80; : < /dev/tcp/example.invalid/80")).toMatch(
+      /^(nc: getaddrinfo .* not known\n){2}.*example.invalid: Name or service not known\n.*: Invalid argument\n$/,
+    );
+  });
+});
+
+describe("no option is passed over", () => {
+  it.each([
+    ["logger -p local0.err -t a bad; logger -t b Good; journalctl -p err -o cat; journalctl SYSLOG_IDENTIFIER=b -o cat", "bad\nGood\n"],
+    ["logger one; logger Two; logger three; journalctl -g '^(one|two)$' -o cat; journalctl -qg One; journalctl -n -o cat | wc -l", "one\nTwo\n3\n"],
+    ["journalctl etcd; logger -p loud a", "Failed to add match 'etcd': Invalid argument\nlogger: unknown priority name: loud\n"],
+    ["systemctl stop 'kube-*'; systemctl is-active etcd kube-apiserver; systemctl restart 'none*'; echo $?", "active\ninactive\n0\n"],
+    ["hostname -d; hostname --ip-address; getent hosts 127.0.1.2; getent ahostsv4 m2 | head -1", "127.0.1.1\n127.0.1.2       m2\n127.0.1.2       STREAM m2\n"],
+    [
+      "sysctl -w no.such=1; sysctl -w kernel.panic=10; sysctl net.bridge | wc -l",
+      "sysctl: cannot stat /proc/sys/no/such: No such file or directory\nkernel.panic = 10\n2\n",
+    ],
+    ["timedatectl show -p NTPSynchronized --value; df -t xfs; groups root", "yes\ndf: no file systems processed\nroot : root\n"],
+    ["ps -C etcd -o pid --no-headers; ps -u nobody | wc -l; ps | grep -c etcd$; top -bn1 -u nobody | grep -c root", "    100\n1\n0\n0\n"],
+  ])("%s", async (line, out) => expect(await said(line)).toBe(out));
+});
+
 describe("a clock", () => {
   it("that is skewed shows in date and chronyc, which mends it", async () => {
     world.faults.skew("m1", -86_400_000);

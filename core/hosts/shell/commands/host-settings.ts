@@ -8,7 +8,7 @@ import { unitTime } from "./unit-status.ts";
 import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
-type Verb = (io: ProgramIo, shell: ShellControl, words: readonly string[]) => number;
+type Verb = (io: ProgramIo, shell: ShellControl, words: readonly string[], options: Arguments) => number;
 
 /** @param otherwise what it does when it is told nothing */
 const manager =
@@ -17,7 +17,7 @@ const manager =
     const options = new Arguments(io.argv, table);
     const [verb = otherwise, ...words] = options.words;
     const run = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
-    if (options.unknown === undefined && run !== undefined) return Promise.resolve(run(io, shell, words));
+    if (options.unknown === undefined && run !== undefined) return Promise.resolve(run(io, shell, words, options));
     io.stderr.write(options.unknown === undefined ? `Unknown command verb ${verb}.\n` : `${name}: unrecognized option '${options.unknown}'\n`);
     return Promise.resolve(1);
   };
@@ -46,9 +46,9 @@ const nameOrRefusal: Verb = (io, shell, [name]) => {
 };
 
 const hostnamectl = manager("hostnamectl", "static no-ask-password", "status", {
-  status: (io, shell) =>
+  status: (io, shell, _, options) =>
     io.argv.includes("--static")
-      ? nameOrRefusal(io, shell, [])
+      ? nameOrRefusal(io, shell, [], options)
       : table(io, [
           ["Static hostname", shell.host.name],
           ["Operating System", system(shell)],
@@ -69,7 +69,7 @@ const unsettable =
     return 1;
   };
 
-const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-system-clock", "status", {
+const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-system-clock property,p: value", "status", {
   status: (io, shell) => {
     const now = unitTime(Date.now() + skewOf(shell));
     return table(io, [
@@ -82,12 +82,15 @@ const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-syst
       ["RTC in local TZ", "no"],
     ]);
   },
-  show: (io, shell) => {
-    io.stdout.write(`Timezone=Etc/UTC\nLocalRTC=no\nCanNTP=yes\nNTP=yes\nNTPSynchronized=${isTrue(shell) ? "yes" : "no"}\n`);
+  show: (io, shell, _, options) => {
+    const wanted = options.values("property").flatMap((one) => one.split(","));
+    const all = { Timezone: "Etc/UTC", LocalRTC: "no", CanNTP: "yes", NTP: "yes", NTPSynchronized: isTrue(shell) ? "yes" : "no" };
+    for (const [name, value] of Object.entries(all))
+      if (wanted.length === 0 || wanted.includes(name)) io.stdout.write(options.has("value") ? `${value}\n` : `${name}=${value}\n`);
     return 0;
   },
   "set-time": unsettable("time: Automatic time synchronization is enabled"),
-  "set-ntp": (io, shell, words) => (/^(yes|true|on|1)$/.test(words[0] ?? "") ? 0 : unsettable("ntp: Access denied")(io, shell, words)),
+  "set-ntp": (io, shell, words, options) => (/^(yes|true|on|1)$/.test(words[0] ?? "") ? 0 : unsettable("ntp: Access denied")(io, shell, words, options)),
   "set-timezone": (io, shell, [zone = ""]) => {
     if (/^((Etc\/)?(UTC|GMT)|Universal|Zulu)$/.test(zone)) return 0;
     io.stderr.write("Failed to set time zone: Access denied\n");

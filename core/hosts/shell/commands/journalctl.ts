@@ -1,16 +1,15 @@
 /** journalctl over a host's journal: by unit or boot, the last lines, since a time, and following. */
-import { bootsIn, KERNEL } from "../../kernel/log.ts";
+import { bootsIn, KERNEL, levelNamed, LEVELS } from "../../kernel/log.ts";
 import { bootId } from "../../kernel/proc-files.ts";
 import type { JournalLine, ShellHost } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { journalText, journalTag, unitTime } from "./unit-status.ts";
+import { journalText, journalTag, unitPattern, unitTime } from "./unit-status.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 const OPTIONS =
   "unit,u: lines,n: since,S: until,U: output,o: grep,g: priority,p: identifier,t: follow,f no-pager reverse,r pager-end,e catalog,x boot: list-boots dmesg,k full,l " +
   "all,a quiet,q no-tail no-hostname utc";
 
-const LEVELS = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
 /** What a program writes is told at the level "info", whatever it says itself; only systemd's own words have others. */
 const SYSTEMD: readonly (readonly [RegExp, string])[] = [
   [/^Failed to start /, "err"],
@@ -18,13 +17,13 @@ const SYSTEMD: readonly (readonly [RegExp, string])[] = [
   [/: Main process exited, /, "notice"],
 ];
 
-function levelOf({ pid, text }: JournalLine): number {
-  return LEVELS.indexOf((pid === 1 ? SYSTEMD.find(([pattern]) => pattern.test(text)) : undefined)?.[1] ?? "info");
+function levelOf({ pid, text, level }: JournalLine): number {
+  return level ?? LEVELS.indexOf((pid === 1 ? SYSTEMD.find(([pattern]) => pattern.test(text)) : undefined)?.[1] ?? "info");
 }
 
 /** "err", "3", "warning..err"; undefined where it is none of them */
 function levelsOf(text: string): readonly [number, number] | undefined {
-  const ends = text.split("..").map((one) => (/^[0-7]$/.test(one) ? Number(one) : LEVELS.indexOf(one.replace(/^error$/, "err").replace(/^warn$/, "warning"))));
+  const ends = text.split("..").map(levelNamed);
   if (ends.length > 2 || ends.includes(-1)) return undefined;
   return ends.length === 1 ? [0, ends[0]!] : [Math.min(...ends), Math.max(...ends)];
 }
@@ -40,6 +39,7 @@ function fieldsOf(line: JournalLine, host: string): Readonly<Record<string, stri
     _PID: String(line.pid),
     SYSLOG_IDENTIFIER: journalTag(line),
     ...(line.pid === 1 ? { _SYSTEMD_UNIT: "init.scope", UNIT: line.unit } : { _SYSTEMD_UNIT: line.unit }),
+    _COMM: journalTag(line),
     MESSAGE: line.text,
   };
 }
@@ -68,6 +68,19 @@ function withBoot(argv: readonly string[]): string[] {
   return words;
 }
 
+/** `-n` alone means ten lines. */
+const withCount = (word: string, at: number, all: readonly string[]): string =>
+  /^-[a-z]*n$/.test(word) && !/^-[a-z]*[ugot]/.test(word) && !/^(\d+|all)$/.test(all[at + 1] ?? "") ? `${word}${TAIL}` : word;
+
+/** Capitals count where the pattern has one. @returns undefined where it is none */
+function grepped(pattern: string): RegExp | undefined {
+  try {
+    return new RegExp(pattern, /[A-Z]/.test(pattern) ? "" : "i");
+  } catch {
+    return undefined;
+  }
+}
+
 function listBoots(boots: readonly (readonly JournalLine[])[], host: ShellHost): string {
   const rows = boots.map(
     (lines, at) => `${String(at + 1 - boots.length).padStart(3)} ${bootId(host, lines[0]!.at)} ${unitTime(lines[0]!.at)} ${unitTime(lines.at(-1)!.at)}\n`,
@@ -79,7 +92,7 @@ function listBoots(boots: readonly (readonly JournalLine[])[], host: ShellHost):
 const TAIL = 10;
 
 const journalctl: ShellCommand = async (io, shell) => {
-  const options = new Arguments(withBoot(io.argv), OPTIONS);
+  const options = new Arguments(withBoot(io.argv).map(withCount), OPTIONS);
   const wrong = options.unknown ?? options.incomplete;
   if (wrong !== undefined) {
     io.stderr.write(`journalctl: ${options.unknown === undefined ? `option '${wrong}' requires an argument` : `unrecognized option '${wrong}'`}\n`);
@@ -103,16 +116,23 @@ const journalctl: ShellCommand = async (io, shell) => {
     io.stderr.write(`lab: of journalctl's forms there are ${Object.keys(FORMS).join(", ")}\n`);
     return 1;
   }
-  const units = options.has("dmesg") ? [KERNEL] : options.values("unit").map((unit) => (unit.includes(".") ? unit : `${unit}.service`));
+  const units = (options.has("dmesg") ? [KERNEL] : options.values("unit")).map(unitPattern);
   const tags = options.values("identifier");
   const follow = options.has("follow");
-  const pattern = options.value("grep");
+  const fields = options.words.map((word) => word.split(/=(.*)/s) as [name: string, value?: string]);
+  const pattern = grepped(options.value("grep") ?? "");
+  const unread = fields.find(([, value]) => value === undefined)?.[0];
+  if (pattern === undefined || unread !== undefined) {
+    io.stderr.write(unread === undefined ? `Bad pattern "${options.value("grep")!}"\n` : `Failed to add match '${unread}': Invalid argument\n`);
+    return 1;
+  }
   const matches = (line: JournalLine): boolean =>
-    (units.length === 0 || units.includes(line.unit)) &&
+    (units.length === 0 || units.some((unit) => unit.test(line.unit))) &&
+    fields.every(([name]) => fields.some(([same, value]) => same === name && fieldsOf(line, shell.host.name)[name] === value)) &&
     (tags.length === 0 || tags.includes(journalTag(line))) &&
     levelOf(line) >= levels[0] &&
     levelOf(line) <= levels[1] &&
-    (pattern === undefined || line.text.toLowerCase().includes(pattern.toLowerCase()));
+    pattern.test(line.text);
   const format = (line: JournalLine): string => `${form(line, shell.host.name)}\n`;
 
   // listen before reading, so that no line falls between the two

@@ -2,6 +2,7 @@
 import { MODULES } from "../../kernel/proc-files.ts";
 import { applySetting, linesIn, listedSwaps, settingFiles, settingPath, usedSwaps, useSwaps, USUAL_SETTINGS } from "../../kernel/settings.ts";
 import type { Commands, ShellCommand } from "./command.ts";
+import { statOf } from "./own-path.ts";
 import { tool } from "./tool.ts";
 
 const swap =
@@ -20,8 +21,14 @@ const sysctl: ShellCommand = async (io, { host: { files } }) => {
   const has = (...flags: string[]): boolean => flags.some((one) => io.argv.includes(one));
   const words = io.argv.filter((word) => !word.startsWith("-"));
   const sources = has("--system") ? settingFiles(files) : has("-p", "--load") ? [words[0] ?? "/etc/sysctl.conf"] : undefined;
+  if (words[0] !== undefined && has("-p", "--load") && statOf(io, words[0]) === undefined) {
+    io.stderr.write(`sysctl: cannot open "${words[0]}": No such file or directory\n`);
+    return 255;
+  }
+  const known = Object.keys(USUAL_SETTINGS);
+  const below = (word: string): string[] => (known.some((name) => name.startsWith(`${word}.`)) ? known.filter((name) => name.startsWith(`${word}.`)) : [word]);
   let code = 0;
-  for (const line of sources?.flatMap((file) => linesIn(files, file, io.cwd)) ?? (has("-a", "--all") ? Object.keys(USUAL_SETTINGS) : words)) {
+  for (const line of sources?.flatMap((file) => linesIn(files, file, io.cwd)) ?? (has("-a", "--all") ? known : words.flatMap(below))) {
     const name = applySetting(files, line);
     const [now] = linesIn(files, settingPath(name));
     if (now === undefined) io.stderr.write(`sysctl: cannot stat ${settingPath(name)}: No such file or directory\n`);

@@ -70,8 +70,14 @@ function tty(call: Tool): number {
   return is ? 0 : 1;
 }
 
+function hostname(call: Tool): void {
+  const { name, address } = call.shell.host;
+  if (call.words.length > 0 && call.words[0] !== name) call.fail(`the lab and its members know this host as ${name}: it keeps that name`);
+  else if (call.words.length === 0 && !call.has("d")) call.write(`${call.has("i") || call.has("I") ? address : name}\n`);
+}
+
 export const commands: Commands = {
-  hostname: (io, shell) => say((its) => `${io.argv.includes("-i") || io.argv.includes("-I") ? its.host.address : its.host.name}\n`)(io, shell),
+  hostname: tool("hostname", "s,short f,fqdn,long A,all-fqdns d,domain i,ip-address I,all-ip-addresses", hostname),
   // the lab's files lie on a machine that stays up
   sync: say(() => ""),
   clear: say(() => "\x1b[H\x1b[2J\x1b[3J"),

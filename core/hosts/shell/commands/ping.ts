@@ -1,12 +1,10 @@
 /** ping between the hosts of a lab. It shows what the faults of a link do to the members' messages: delay, jitter, loss, doubles, a cut. */
+import { setImmediate } from "node:timers/promises";
 import { pause } from "../../../ground/platform/pause.ts";
 import type { Commands } from "./command.ts";
 import { roundTrips } from "./felt-faults.ts";
-import { knock } from "./knock.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 
-/** Nothing of a lab listens there: the refusal is the echo. */
-const CLOSED_PORT = 7;
 /** After the last packet, while none has been answered. */
 const LINGER_SECONDS = 10;
 const INTERVAL_MS_MIN = 2;
@@ -17,6 +15,13 @@ function numberOf(call: Tool, option: string, usual: number): number {
   const text = call.value(option);
   if (text !== undefined && !/^\d*\.?\d+$/.test(text)) throw new Refusal(`invalid argument: '${text}'`);
   return text === undefined ? usual : Number(text);
+}
+
+/** All hosts live in the lab's process: one answers as soon as that comes round to it. @returns ms */
+async function echo(): Promise<number> {
+  const started = performance.now();
+  await setImmediate();
+  return performance.now() - started;
 }
 
 function statistics(name: string, sent: number, times: readonly number[], doubles: number, errors: number, ms: number): string {
@@ -59,11 +64,11 @@ async function ping(call: Tool): Promise<number> {
       errors++;
       tell(`From ${shell.host.address} icmp_seq=${sequence} Destination Host Unreachable`);
     } else {
-      const [trips, answer] = [roundTrips(shell, target.name).sort((a, b) => a - b), await knock(target.address, CLOSED_PORT, 1000)];
-      for (const [copy, longer] of answer === undefined ? [] : trips.entries()) {
+      const [trips, answer] = [roundTrips(shell, target.name).sort((a, b) => a - b), await echo()];
+      for (const [copy, longer] of trips.entries()) {
         if (longer > 0) await pause(longer - (trips[copy - 1] ?? 0), signal);
         if (signal.aborted) return;
-        const ms = answer!.ms + longer;
+        const ms = answer + longer;
         times.push(ms);
         slowest = Math.max(slowest, ms);
         if (copy > 0) doubles++;
@@ -77,15 +82,14 @@ async function ping(call: Tool): Promise<number> {
   io.stdout.write(`PING ${name} (${address}) ${size}(${size + HEADER_BYTES + IP_BYTES}) bytes of data.\n`);
   if (deadline > 0) void pause(deadline, signal).then(() => end.abort());
   const started = performance.now();
-  let last: Promise<void> | undefined;
   // with a deadline it goes on until so many are answered
   while (!signal.aborted && (sent < count || deadline > 0)) {
     sending = performance.now() - started;
-    last = send(++sent);
+    void send(++sent);
     if (sent < count || deadline > 0) await pause(interval, signal);
   }
   // a busy machine must not look like a link that loses packets
-  if (roundTrips(shell, target.name)[0] === 0) await last;
+  await echo();
   await pause(times.length > 0 ? Math.max(2 * slowest, interval) : linger, signal);
   end.abort();
   io.stdout.write(statistics(name, sent, times, doubles, errors, sending));

@@ -2,26 +2,30 @@
 import { freemem, totalmem } from "node:os";
 import { BUILD, MACHINE, RELEASE } from "../../kernel/machine.ts";
 import { SWAP_BYTES, usedSwaps } from "../../kernel/settings.ts";
-import type { Commands, ShellCommand } from "./command.ts";
+import type { Commands } from "./command.ts";
 import { type Tool, tool } from "./tool.ts";
 
-/** Upwards, as free rounds. */
-function human(bytes: number, unit = ""): string {
-  const units = ["", "K", "M", "G", "T"];
-  const step = Math.max(0, Math.min(4, Math.floor(Math.log2(Math.max(1, bytes)) / 10)));
-  const value = bytes / 1024 ** step;
-  return `${value < 10 && step > 0 ? (Math.ceil(value * 10) / 10).toFixed(1) : Math.ceil(value)}${units[step]!}${step > 0 ? unit : ""}`;
+const POWERS: Readonly<Record<string, number>> = { b: 0, k: 1, m: 2, g: 3, kilo: 1, mega: 2, giga: 3 };
+const FREE = "b,bytes k,kibi m,mebi g,gibi kilo mega giga h,human si t,total";
+
+/** In three digits at most, with a decimal where there is room. */
+function human(bytes: number, base: number): string {
+  const power = [0, 1, 2, 3].find((one) => bytes / base ** one < 1000) ?? 4;
+  const value = bytes / base ** power;
+  return `${power > 0 && value < 9.95 ? value.toFixed(1) : Math.floor(value)}${"BKMGT"[power]!}${power > 0 && base === 1024 ? "i" : ""}`;
 }
 
-const free: ShellCommand = (io, shell) => {
-  const flag = io.argv.join(" ");
-  const unit = flag.includes("g") ? 1024 ** 3 : flag.includes("m") ? 1024 ** 2 : flag.includes("b") ? 1 : 1024;
-  const shown = (bytes: number): string => (flag.includes("h") ? human(bytes, "i") : String(Math.floor(bytes / unit))).padStart(12);
-  const [total, left, swap] = [totalmem(), freemem(), usedSwaps(shell.host.files).length * SWAP_BYTES];
-  io.stdout.write(`${" ".repeat(7)}${["total", "used", "free", "shared", "buff/cache", "available"].map((name) => name.padStart(12)).join("")}\n`);
-  io.stdout.write(`Mem:   ${[total, total - left, left, 0, 0, left].map(shown).join("")}\nSwap:  ${[swap, 0, swap].map(shown).join("")}\n`);
-  return Promise.resolve(0);
-};
+function free(call: Tool): void {
+  const unit = call.last(...Object.keys(POWERS)) ?? "k";
+  const base = call.has("si") || unit.length > 1 ? 1000 : 1024;
+  const shown = (bytes: number): string => (call.has("h") ? human(bytes, base) : String(Math.floor(bytes / base ** POWERS[unit]!)));
+  const line = (title: string, cells: readonly string[]): void => call.write(`${title.padEnd(8)}${cells.map((cell) => ` ${cell.padStart(11)}`).join("")}\n`);
+  const [total, left, swap] = [totalmem(), freemem(), usedSwaps(call.shell.host.files).length * SWAP_BYTES];
+  line("", ["total", "used", "free", "shared", "buff/cache", "available"]);
+  line("Mem:", [total, total - left, left, 0, 0, left].map(shown));
+  line("Swap:", [swap, 0, swap].map(shown));
+  if (call.has("t")) line("Total:", [total + swap, total - left, left + swap].map(shown));
+}
 
 const UNAME = "a,all s,kernel-name n,nodename r,kernel-release v,kernel-version m,machine p,processor i,hardware-platform o,operating-system";
 
@@ -32,4 +36,8 @@ function uname(call: Tool): void {
   call.write(`${asked.join(" ") || parts.s}\n`);
 }
 
-export const commands: Commands = { free, uname: tool("uname", UNAME, uname), arch: tool("arch", "", (call) => call.write(`${MACHINE}\n`)) };
+export const commands: Commands = {
+  free: tool("free", FREE, free),
+  uname: tool("uname", UNAME, uname),
+  arch: tool("arch", "", (call) => call.write(`${MACHINE}\n`)),
+};

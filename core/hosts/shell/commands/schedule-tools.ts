@@ -2,6 +2,7 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { CalendarError, nextTime, parseCalendar } from "../../../ground/schedule/calendar.ts";
 import { formatSpan, parseSpan } from "../../../ground/schedule/time-span.ts";
+import { levelNamed } from "../../kernel/log.ts";
 import { UnitError } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { unitTime } from "./unit-status.ts";
@@ -16,8 +17,13 @@ const logger: ShellCommand = async (io, shell) => {
     return 1;
   }
   const tag = options.value("tag") ?? "root";
+  const priority = (options.value("priority") ?? "notice").split(".").at(-1)!;
+  if (levelNamed(priority) < 0) {
+    io.stderr.write(`logger: unknown priority name: ${priority}\n`);
+    return 1;
+  }
   const add = (line: string): void => {
-    shell.host.journal.add("syslog", 1000, line, tag);
+    shell.host.journal.add("syslog", 1000, line, tag, levelNamed(priority));
     if (options.has("stderr")) io.stderr.write(`${tag}: ${line}\n`);
   };
   if (options.words.length > 0) {

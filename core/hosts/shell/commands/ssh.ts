@@ -4,11 +4,15 @@ import { noRoute } from "./remote-place.ts";
 import { terminalOf } from "./streams.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
-const OPTIONS = "p: i: o: l: F: t T q A v n";
+const OPTIONS = "p: i: o: l: F: J: c: t T q A a v n x X Y C 4 V";
 
 const ssh: ShellCommand = (io, shell) => {
   const options = new Arguments(io.argv, OPTIONS, 1);
   const [target, ...words] = options.words;
+  if (options.has("V")) {
+    io.stderr.write("OpenSSH_9.2p1 Quorum Lab\n");
+    return Promise.resolve(0);
+  }
   if (target === undefined || options.unknown !== undefined) {
     io.stderr.write("usage: ssh [user@]host [command [argument ...]]\n");
     return Promise.resolve(255);

@@ -5,14 +5,14 @@ import type { Commands, ShellCommand } from "./command.ts";
 import { shutDown } from "./power.ts";
 import { editUnit, revertUnit } from "./systemctl-edit.ts";
 import { fileState, listFiles, listTimers, listUnits, show } from "./systemctl-lists.ts";
-import { journalText, staleWarning, statusBlock } from "./unit-status.ts";
+import { journalText, staleWarning, statusBlock, unitPattern } from "./unit-status.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import { signalOf } from "../language/signals.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 const OPTIONS =
   "signal,s: lines,n: type,t: property,p: state: kill-whom: kill-who: output,o: drop-in: now no-pager full,l quiet,q all,a failed force,f no-legend " +
-  "no-block value plain runtime system";
+  "no-block value plain runtime system version";
 
 const systemctl: ShellCommand = async (io, shell) => {
   const options = new Arguments(io.argv, OPTIONS);
@@ -24,8 +24,16 @@ const systemctl: ShellCommand = async (io, shell) => {
     io.stderr.write(`systemctl: option '${options.incomplete}' requires an argument\n`);
     return 1;
   }
-  const [verb = "list-units", ...names] = options.words;
+  if (options.has("version")) {
+    io.stdout.write("systemd 252 (Quorum Lab)\n");
+    return 0;
+  }
+  const [verb = "list-units", ...given] = options.words;
   const host = shell.host;
+  // a pattern means the units that are loaded and not at rest
+  const awake = (): string[] => host.services.list().flatMap((unit) => (unit.activity === "inactive" ? [] : unit.name));
+  const names = given.flatMap((name) => (/[*?]/.test(name) ? awake().filter((one) => unitPattern(name).test(one)) : name));
+  if (names.length === 0 && given.length > 0 && !verb.startsWith("list-")) return verb.startsWith("is-") ? 3 : 0;
   if (verb === "reboot" || verb === "poweroff" || verb === "halt") return shutDown(io, shell, verb === "reboot");
   const needsUnit = ![
     "list-units",
@@ -46,15 +54,7 @@ const systemctl: ShellCommand = async (io, shell) => {
   const type = options.value("type");
   const wanted = options.value("state");
   const matches = (name: string): boolean =>
-    names.length === 0 ||
-    names.some((pattern) =>
-      new RegExp(
-        `^${pattern
-          .replace(/[.+^${}()|\\]/g, "\\$&")
-          .replaceAll("*", ".*")
-          .replaceAll("?", ".")}(\\.\\w+)?$`,
-      ).test(name),
-    );
+    given.length === 0 || given.some((one) => [name, name.replace(/\.\w+$/, "")].some((form) => unitPattern(one).test(form)));
   const ofType = (units: readonly UnitStatus[]): UnitStatus[] =>
     units.filter((unit) => (type === undefined || type.split(",").some((one) => unit.name.endsWith(`.${one}`))) && matches(unit.name));
   switch (verb) {

@@ -16,16 +16,20 @@ interface Sample {
 }
 
 /** One picture, and what the next one compares with. */
-function picture(shell: ShellControl, before: Sample | undefined, pids: readonly string[]): { readonly text: string; readonly sample: Sample } {
+function picture(shell: ShellControl, before: Sample | undefined, options: Arguments): { readonly text: string; readonly sample: Sample } {
   const at = Date.now();
-  const processes = allProcesses(shell.host).filter((one) => pids.length === 0 || pids.includes(String(one.pid)));
+  const pids = options.values("pid").flatMap((one) => one.split(","));
+  const processes = allProcesses(shell.host).filter(
+    (one) => (pids.length === 0 || pids.includes(String(one.pid))) && one.user === (options.value("user") ?? one.user),
+  );
   const rows = processes.map((process) => {
     const usage = usageOf(process);
     // the first picture tells the mean since each began, as top's does
     const [from, spent] = before === undefined ? [process.startedAt, 0] : [before.at, before.seconds.get(process.pid) ?? 0];
     return { process, usage, busy: (100_000 * (usage.cpuSeconds - spent)) / Math.max(1, at - from) };
   });
-  rows.sort((a, b) => b.busy - a.busy || a.process.pid - b.process.pid);
+  const byMemory = /MEM|RES/.test(options.value("sort-override") ?? "");
+  rows.sort((a, b) => (byMemory ? b.usage.residentBytes - a.usage.residentBytes : b.busy - a.busy) || a.process.pid - b.process.pid);
   const all = rows.reduce((sum, row) => sum + row.busy, 0) / availableParallelism();
   const [total, free] = [totalmem() / MIB, freemem() / MIB];
   const running = rows.filter((row) => row.busy > 1).length;
@@ -41,7 +45,7 @@ function picture(shell: ShellControl, before: Sample | undefined, pids: readonly
     ...rows.map(({ process, usage, busy }) => {
       const [virtual, resident] = [usage.virtualBytes, usage.residentBytes].map((bytes) => String(Math.floor(bytes / 1024)));
       const time = `${Math.floor(usage.cpuSeconds / 60)}:${(usage.cpuSeconds % 60).toFixed(2).padStart(5, "0")}`;
-      return `${String(process.pid).padStart(7)} ${process.user.padEnd(8)} ${virtual!.padStart(8)} ${resident!.padStart(6)} ${process.state[0]!} ${busy.toFixed(1).padStart(5)} ${((100 * usage.residentBytes) / totalmem()).toFixed(1).padStart(5)} ${time.padStart(9)} ${programName(process)}`;
+      return `${String(process.pid).padStart(7)} ${process.user.padEnd(8)} ${virtual!.padStart(8)} ${resident!.padStart(6)} ${process.state[0]!} ${busy.toFixed(1).padStart(5)} ${((100 * usage.residentBytes) / totalmem()).toFixed(1).padStart(5)} ${time.padStart(9)} ${options.has("cmdline-toggle") ? process.command : programName(process)}`;
     }),
   ];
   return { text: `${lines.join("\n")}\n`, sample: { at, seconds: new Map(rows.map((row) => [row.process.pid, row.usage.cpuSeconds])) } };
@@ -55,10 +59,9 @@ const top: ShellCommand = async (io, shell) => {
   }
   const delayMs = Number(options.value("delay") ?? 3) * 1000;
   const pictures = Number(options.value("iterations") ?? Infinity);
-  const pids = options.values("pid").flatMap((one) => one.split(","));
   let last: Sample | undefined;
   const next = (): string => {
-    const { text, sample } = picture(shell, last, pids);
+    const { text, sample } = picture(shell, last, options);
     last = sample;
     return text;
   };

@@ -35,6 +35,15 @@ function ago(ms: number): string {
 }
 
 /** Who writes: systemd itself has the process id 1. */
+/** Of a name as people give it: with or without its suffix, with `*` and `?`. */
+export function unitPattern(name: string): RegExp {
+  const pattern = name
+    .replace(/[.+^${}()|[\]\\]/g, "\\$&")
+    .replaceAll("*", ".*")
+    .replaceAll("?", ".");
+  return new RegExp(`^${pattern}(\\.service)?$`);
+}
+
 export function journalTag(line: JournalLine): string {
   return line.tag ?? (line.pid === 1 ? "systemd" : line.unit.replace(/\.service$/, ""));
 }

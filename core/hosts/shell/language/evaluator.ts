@@ -85,7 +85,7 @@ export class Evaluator implements BlockRunner {
     this.words = new Expander(shell, files, this.substitutions);
     this.conditions = new Conditions(shell, host.files, files);
     this.lookup = new Lookup(programs, host.files);
-    this.redirections = new Redirections(shell, host.files, this.words, (part) => this.substitutions.connect(part));
+    this.redirections = new Redirections(shell, host, this.words, (part) => this.substitutions.connect(part));
     this.programs = new Programs(host, this.lookup, processes, startShell);
   }
 

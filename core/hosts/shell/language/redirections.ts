@@ -2,12 +2,13 @@
 import { randomBytes } from "node:crypto";
 import { type HereDoc, type ProcessSubstitutionPart, type Redirection, type Word } from "unbash";
 import { fileError } from "../../../programs/text/file-errors.ts";
-import type { HostFiles } from "../world.ts";
+import { dial, dialError } from "../web/dial.ts";
+import type { ShellHost } from "../world.ts";
 import type { Expander } from "./expansion.ts";
 import { ShellError } from "./jumps.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf } from "./syntax.ts";
-import { endlessInput, givenInput, type OpenFile, realFile } from "./streams.ts";
+import { endlessInput, givenInput, type OpenFile, realFile, socketFile } from "./streams.ts";
 import { openSync, constants, statSync } from "../../../ground/platform/rights/fs.ts";
 
 const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_TRUNC, O_APPEND } = constants;
@@ -26,7 +27,7 @@ export type Connect = (part: ProcessSubstitutionPart) => OpenFile;
 export class Redirections {
   constructor(
     private readonly shell: Shell,
-    private readonly files: HostFiles,
+    private readonly host: ShellHost,
     private readonly words: Expander,
     private readonly connect: Connect,
   ) {}
@@ -75,7 +76,20 @@ export class Redirections {
       return;
     }
     if (operator === "&>" || operator === "&>>") this.both(name, operator.slice(1));
+    else if (/^\/dev\/tcp\/[^/]+\/[^/]+$/.test(name)) descriptors.set(number, await this.connection(name));
     else descriptors.set(number, this.open(name, operator));
+  }
+
+  /** `/dev/tcp/HOST/PORT` is bash's own. */
+  private async connection(name: string): Promise<OpenFile> {
+    const [host = "", port] = name.split("/").slice(3);
+    try {
+      return socketFile(await dial(this.host.addressBook, { host, port: Number(port) }, this.shell.process.signal));
+    } catch (error) {
+      const isUnknown = (error as NodeJS.ErrnoException).code === "ENOTFOUND";
+      this.shell.complain(`${isUnknown ? host : "connect"}: ${dialError(error)}`);
+      throw new ShellError(`${name}: ${isUnknown ? "Invalid argument" : dialError(error)}`);
+    }
   }
 
   private both(name: string, operator: string): void {
@@ -99,7 +113,7 @@ export class Redirections {
     if (name === "") throw new ShellError(": No such file or directory");
     const flags = FLAGS[operator]!;
     try {
-      const path = this.files.real(name, cwd);
+      const path = this.host.files.real(name, cwd);
       const before = operator === ">" && options.has("noclobber") ? statSync(path, { throwIfNoEntry: false }) : undefined;
       if (before?.isFile() === true) throw new ShellError(`${name}: cannot overwrite existing file`);
       return realFile(openSync(path, flags, 0o666 & ~umask), (flags & O_WRONLY) === 0, flags !== O_RDONLY);

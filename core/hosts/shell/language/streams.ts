@@ -1,5 +1,6 @@
 /** What commands read and write: open files, pipes and the terminal. All who hold one share its place, and it closes behind the last. */
 import { closeSync, readSync } from "node:fs";
+import type { Socket } from "node:net";
 import type { OpenDescriptor } from "../../../programs/program.ts";
 import { writeWhole } from "../../../programs/text/write-whole.ts";
 import type { ShellInput } from "../terminal.ts";
@@ -84,6 +85,27 @@ export function realFile(file: number, reads: boolean, writes: boolean): OpenFil
     return true;
   };
   return new OpenFile(reads ? { isTerminal: false, seeks: true, read, close } : undefined, writes ? { isTerminal: false, write, close } : undefined, file);
+}
+
+/** A connection. What comes waits in a pipe until somebody reads. */
+export function socketFile(socket: Socket): OpenFile {
+  const come = new Pipe();
+  socket.on("close", () => come.end());
+  socket.on("data", (piece: Buffer) => {
+    come.write(piece);
+    const drained = come.drained();
+    if (drained === undefined) return;
+    socket.pause();
+    void drained.then(() => socket.resume());
+  });
+  let written: Promise<void> | undefined;
+  const write = (data: Buffer): boolean => {
+    if (socket.writable) written = new Promise((resolve) => socket.write(data, () => resolve()));
+    return socket.writable;
+  };
+  const drained = (): Promise<void> | undefined => (socket.writableNeedDrain ? written : undefined);
+  const close = (): void => socket.unref().destroySoon();
+  return new OpenFile({ isTerminal: false, read: (signal) => come.read(signal), close }, { isTerminal: false, write, drained });
 }
 
 /** Text that is there already: a here-document, /dev/null. */

@@ -105,8 +105,11 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
         files: (unit) => [{ file: `/etc/systemd/system/${unit}`, text: `[Unit]\nDescription=${unit}\n` }],
       },
       journal: {
-        add: (unit, pid, text, tag) =>
-          void lines.set(name, [...(lines.get(name) ?? []), { at: Date.UTC(2026, 0, 2, 3, 4, 5), unit, pid, text, ...(tag !== undefined && { tag }) }]),
+        add: (unit, pid, text, tag, level) =>
+          void lines.set(name, [
+            ...(lines.get(name) ?? []),
+            { at: Date.UTC(2026, 0, 2, 3, 4, 5), unit, pid, text, ...(tag !== undefined && { tag }), ...(level !== undefined && { level }) },
+          ]),
         read: (unit) => Promise.resolve((lines.get(name) ?? []).filter((line) => unit === undefined || line.unit === unit)),
         follow: (listener) => {
           const all = listeners.get(name) ?? new Set();

@@ -1,4 +1,5 @@
 /** One HTTP request from a host of the lab to another, with or without certificates, and nowhere else. */
+import { isInLab } from "./dial.ts";
 import { type IncomingMessage, request as plainRequest } from "node:http";
 import { request as tlsRequest } from "node:https";
 import { isIP } from "node:net";
@@ -49,8 +50,7 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
   const name = url.hostname.replace(/^\[|\]$/g, "");
   const port = Number(url.port || (secure ? "443" : "80"));
   const place = book.resolve({ host: request.host, port });
-  // a lab's hosts are loopback addresses; a name that the book does not know leads out of the lab
-  if (!/^(127\.\d+\.\d+\.\d+|::1)$/.test(place.host)) throw new WebError(6, `Could not resolve host: ${name}`);
+  if (!isInLab(place)) throw new WebError(6, `Could not resolve host: ${name}`);
   const headers: Record<string, string | string[]> = { host: url.host, "user-agent": `curl/${CURL_VERSION}`, accept: "*/*" };
   if (request.body !== undefined) headers["content-length"] = String(request.body.length);
   for (const [header, value] of request.headers) {
