@@ -106,7 +106,7 @@ tar -C src -cf - . | tar -C dst -xf -; cat dst/sub/f
 ### cp in its ways
 mkdir d; echo a > a; echo b > b
 cp a b d; ls d; cp a b c; echo "code $?"; cp a; echo "code $?"; cp; echo "code $?"; cp d e; echo "code $?"; cp -r d e; ls e; cp -r d e; ls e e/d; cp none x; echo "code $?"; cp a a; echo "code $?"
-cp -t d a; cp -T a d; echo "code $?"; cp -n a b; cat b; cp -v a b; cp -rv d f; cp a none/x; echo "code $?"; cp a none/; echo "code $?"; cp -r d b; echo "code $?"; cp -r d d/in; echo "code $?"; cp -x2 a b; cp a d/; cp -t none a; cp a d c d2
+cp -t d a; cp -T a d; echo "code $?"; cp -n a b; cat b; cp -v a b; cp -rv d f; cp a none/x; echo "code $?"; cp a none/; echo "code $?"; cp -r d b; echo "code $?"; cp -r d d/in; echo "code $?"; rm -rf d/in; cp -x2 a b; cp a d/; cp -t none a; cp a d c d2
 ### cp keeps what it is told to
 echo a > a; chmod 755 a; touch -d 2026-01-01 a; ln -s a l
 cp a b; stat -c '%a' b; cp -p a c; stat -c '%a %y' c; cp -a l m; readlink m; cp l n; stat -c %F n; cp -P l o; cp -d l p; stat -c %F o p

@@ -32,3 +32,8 @@ printf '#!/bin/bash\r\necho hi\r\n' > s.sh; printf '#!/usr/bin/env bash\r\necho 
 printf 'set -e\r\ncd .\r\n\r\necho a\r\n' > u.sh; bash u.sh; echo $?; sed -i 's/\r$//' ?.sh; ./s.sh; ./t.sh
 ### a first line that names what is not there
 printf '#!/usr/bin/env nosuch\necho hi\n' > t.sh; chmod +x t.sh; ./t.sh; echo $?; PATH=$PWD:$PATH t.sh 2>&1 | cat; printf '#! /bin/bash -e \nfalse\necho on' > u.sh; chmod +x u.sh; ./u.sh; echo $?
+### nice and nohup, called in all ways
+nice -10 echo a; nice --adjustment=5 echo b; nice -n5 sh -c 'exit 3'; echo "code $?"
+nice -n x true; echo "code $?"; nice -n 5; echo "code $?"; nice --frob true; echo "code $?"; nohup; echo "code $?"
+### small programs refuse what they do not know
+for name in whoami nproc printenv sync; do $name --frob; echo "code $?"; done; whoami a; sync nosuch; nproc --ignore=1000

@@ -103,5 +103,8 @@ export const commands: Commands = {
     if (io.argv[0] !== undefined && new Accounts(shell.host.files).user(io.argv[0]) !== undefined) io.stdout.write(`${io.argv[0]} : `);
     return id({ ...io, argv: ["-Gn", ...io.argv] }, shell);
   },
-  whoami: (io, shell) => id({ ...io, argv: ["-un"] }, shell),
+  whoami: tool("whoami", "", (call) => {
+    call.noMoreThan(0);
+    call.io.stdout.write(`${call.accounts.name("passwd", currentUser().uid)}\n`);
+  }),
 };

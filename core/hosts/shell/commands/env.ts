@@ -1,7 +1,7 @@
 /** env and printenv: the variables that a program gets, and a program started with others. */
 import { posix } from "node:path";
 import { Arguments } from "../../../programs/text/getopt.ts";
-import type { Commands, ShellCommand } from "./command.ts";
+import type { Commands } from "./command.ts";
 import { statOf, whyAbsent } from "./own-path.ts";
 import { quoted } from "./quoted.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
@@ -56,12 +56,11 @@ async function env(call: Tool): Promise<number> {
   return 0;
 }
 
-const printenv: ShellCommand = (io) => {
-  const names = io.argv.filter((word) => !word.startsWith("-"));
-  const end = io.argv.some((word) => word === "-0" || word === "--null") ? "\0" : "\n";
-  const found = names.length === 0 ? Object.entries(io.env).map(([name, value]) => `${name}=${value}`) : names.flatMap((name) => io.env[name] ?? []);
-  io.stdout.write(found.map((text) => `${text}${end}`).join(""));
-  return Promise.resolve(found.length < names.length ? 1 : 0);
-};
+function printenv(call: Tool): number {
+  const { io, words } = call;
+  const found = words.length === 0 ? Object.entries(io.env).map(([name, value]) => `${name}=${value}`) : words.flatMap((name) => io.env[name] ?? []);
+  io.stdout.write(found.map((text) => `${text}${call.has("0") ? "\0" : "\n"}`).join(""));
+  return found.length < words.length ? 1 : 0;
+}
 
-export const commands: Commands = { env: tool("env", SPEC, env, 125), printenv };
+export const commands: Commands = { env: tool("env", SPEC, env, 125), printenv: tool("printenv", "0,null", printenv, 2) };

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { runLines, type SmallWorld, smallWorld } from "../testing/small-world.ts";
 import { Latencies } from "./fio/latencies.ts";
+import { ownCommands } from "./index.ts";
 
 let world: SmallWorld;
 beforeEach(() => void (world = smallWorld()));
@@ -89,6 +90,14 @@ describe("beyond the lab", () => {
 });
 
 describe("no option is passed over", () => {
+  /** They have no options that change what they do here, take any as bash's own does, or are stand-ins in this small world. */
+  const TAKE_ANY = /^(dig|less|more|ssh-add|ssh-agent|update-ca-certificates|crictl|expr|etcd|etcdctl|etcdutl|kube-apiserver|kubelet)$/;
+
+  it("by any command: one that there is not ends it with an error", async () => {
+    const names = [...ownCommands.keys()].filter((name) => !TAKE_ANY.test(name));
+    expect(await said(`for name in ${names.join(" ")}; do timeout 20 $name --frob-nicate > /dev/null 2>&1 && echo $name; done < /dev/null`)).toBe("");
+  });
+
   it.each([
     ["logger -p local0.err -t a bad; logger -t b Good; journalctl -p err -o cat; journalctl SYSLOG_IDENTIFIER=b -o cat", "bad\nGood\n"],
     ["logger one; logger Two; logger three; journalctl -g '^(one|two)$' -o cat; journalctl -qg One; journalctl -n -o cat | wc -l", "one\nTwo\n3\n"],

@@ -1,52 +1,62 @@
 /** swapon, swapoff, sysctl, modprobe and lsmod. */
 import { MODULES } from "../../kernel/proc-files.ts";
 import { applySetting, linesIn, listedSwaps, settingFiles, settingPath, usedSwaps, useSwaps, USUAL_SETTINGS } from "../../kernel/settings.ts";
-import type { Commands, ShellCommand } from "./command.ts";
+import type { Commands } from "./command.ts";
 import { statOf } from "./own-path.ts";
-import { tool } from "./tool.ts";
+import { Refusal, type Tool, tool } from "./tool.ts";
 
-const swap =
-  (on: boolean): ShellCommand =>
-  async (io, { host: { files } }) => {
-    const used = usedSwaps(files);
-    const all = io.argv.includes("-a") || io.argv.includes("--all");
-    const named = all ? (on ? listedSwaps(files) : used) : io.argv.filter((word) => !word.startsWith("-"));
-    if (on && !all && named.length === 0)
-      io.stdout.write(used.length === 0 ? "" : `NAME      TYPE SIZE USED PRIO\n${used.map((name) => `${name} file   2G   0B   -2\n`).join("")}`);
-    else useSwaps(files, on ? new Set([...used, ...named]) : used.filter((name) => !named.includes(name)));
-    return 0;
-  };
+function swapon(call: Tool): void {
+  const { files } = call.shell.host;
+  const used = usedSwaps(files);
+  if (call.has("a") || call.words.length > 0) return useSwaps(files, new Set([...used, ...(call.has("a") ? listedSwaps(files) : call.words)]));
+  if (used.length > 0 && !call.has("noheadings")) call.write("NAME      TYPE SIZE USED PRIO\n");
+  for (const name of used) call.io.stdout.write(`${name} file   2G   0B   -2\n`);
+}
 
-const sysctl: ShellCommand = async (io, { host: { files } }) => {
-  const has = (...flags: string[]): boolean => flags.some((one) => io.argv.includes(one));
-  const words = io.argv.filter((word) => !word.startsWith("-"));
-  const sources = has("--system") ? settingFiles(files) : has("-p", "--load") ? [words[0] ?? "/etc/sysctl.conf"] : undefined;
-  if (words[0] !== undefined && has("-p", "--load") && statOf(io, words[0]) === undefined) {
-    io.stderr.write(`sysctl: cannot open "${words[0]}": No such file or directory\n`);
-    return 255;
-  }
+function swapoff(call: Tool): void {
+  const { files } = call.shell.host;
+  if (!call.has("a")) call.operand(0);
+  useSwaps(files, call.has("a") ? [] : usedSwaps(files).filter((name) => !call.words.includes(name)));
+}
+
+/** Lines that set something, and names that are asked for. */
+function asked(call: Tool): string[] {
+  const { io, shell, words } = call;
+  const { files } = shell.host;
+  const named = call.has("p") ? [call.value("p") ?? words].flat() : [];
+  const missing = named.find((name) => statOf(io, name) === undefined);
+  if (missing !== undefined) throw new Refusal(`cannot open "${missing}": No such file or directory`);
+  if (call.has("system") || call.has("p"))
+    return (call.has("system") ? settingFiles(files) : named.length > 0 ? named : ["/etc/sysctl.conf"]).flatMap((file) => linesIn(files, file, io.cwd));
   const known = Object.keys(USUAL_SETTINGS);
-  const below = (word: string): string[] => (known.some((name) => name.startsWith(`${word}.`)) ? known.filter((name) => name.startsWith(`${word}.`)) : [word]);
-  let code = 0;
-  for (const line of sources?.flatMap((file) => linesIn(files, file, io.cwd)) ?? (has("-a", "--all") ? known : words.flatMap(below))) {
+  if (call.has("a")) return known;
+  return words.flatMap((word) => (known.some((name) => name.startsWith(`${word}.`)) ? known.filter((name) => name.startsWith(`${word}.`)) : word));
+}
+
+function sysctl(call: Tool): void {
+  const { files } = call.shell.host;
+  for (const line of asked(call)) {
     const name = applySetting(files, line);
     const [now] = linesIn(files, settingPath(name));
-    if (now === undefined) io.stderr.write(`sysctl: cannot stat ${settingPath(name)}: No such file or directory\n`);
-    else if (!has("-q")) io.stdout.write(has("-n") ? `${now}\n` : `${name} = ${now}\n`);
-    code ||= Number(now === undefined);
+    if (now === undefined && !call.has("e")) call.fail(`cannot stat ${settingPath(name)}: No such file or directory`);
+    else if (now !== undefined && !call.has("q")) call.io.stdout.write(call.has("n") ? `${now}\n` : `${name} = ${now}\n`);
   }
-  return code;
-};
+}
 
-const modprobe: ShellCommand = async (io) => {
-  const unknown = io.argv.find((word) => !word.startsWith("-") && !Object.hasOwn(MODULES, word.replace(/^ip_vs\w*/, "ip_vs")));
-  if (unknown !== undefined) io.stderr.write(`modprobe: FATAL: Module ${unknown} not found in directory /lib/modules\n`);
-  return Number(unknown !== undefined);
-};
+function modprobe(call: Tool): void {
+  const unknown = call.words.find((word) => !Object.hasOwn(MODULES, word.replace(/^ip_vs\w*/, "ip_vs")));
+  if (unknown !== undefined) call.fail(`FATAL: Module ${unknown} not found in directory /lib/modules`);
+}
 
-const lsmod = tool("lsmod", "", (call) => {
+function lsmod(call: Tool): void {
   for (const [name, size, users = 0] of [["Module", "Size", "Used by"], ...Object.entries(MODULES)])
     call.write(`${name.padEnd(19)} ${String(size).padStart(8)}  ${users}\n`);
-});
+}
 
-export const commands: Commands = { swapon: swap(true), swapoff: swap(false), sysctl, modprobe, lsmod };
+export const commands: Commands = {
+  swapon: tool("swapon", "a,all s,summary show:: noheadings v,verbose", swapon),
+  swapoff: tool("swapoff", "a,all v,verbose", swapoff),
+  sysctl: tool("sysctl", "a,A,all e,ignore n,values p,f,load:: q,quiet w,write system", sysctl),
+  modprobe: tool("modprobe", "a,all q,quiet v,verbose n,dry-run", modprobe),
+  lsmod: tool("lsmod", "", lsmod),
+};

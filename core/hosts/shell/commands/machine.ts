@@ -1,17 +1,11 @@
 /** Small commands that tell of a machine and its terminal, as hostname, getconf and history. */
 import { randomUUID } from "node:crypto";
 import { PAGE_BYTES, TICKS_PER_SECOND } from "../../kernel/usage.ts";
-import { quote } from "../language/quote.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { availableParallelism, totalmem } from "node:os";
+import { statOf } from "./own-path.ts";
+import { quoted } from "./quoted.ts";
 import { type Tool, tool } from "./tool.ts";
-
-const say =
-  (make: (shell: Parameters<ShellCommand>[1]) => string): ShellCommand =>
-  (io, shell) => {
-    io.stdout.write(make(shell));
-    return Promise.resolve(0);
-  };
 
 const history: ShellCommand = (io, shell) => {
   if (io.argv[0] === "-c") {
@@ -33,15 +27,6 @@ const history: ShellCommand = (io, shell) => {
   );
   return Promise.resolve(0);
 };
-
-/** Programs that only start another one, in another way than a lab has to offer. @param valued flags that take a value */
-const starter =
-  (valued: readonly string[]): ShellCommand =>
-  (io, shell) => {
-    const words = [...io.argv];
-    while (words[0]?.startsWith("-") === true) if (valued.includes(words.shift()!)) words.shift();
-    return shell.runLine(words.map(quote).join(" "), io, {});
-  };
 
 const SETTINGS: Readonly<Record<string, () => number>> = {
   _NPROCESSORS_ONLN: availableParallelism,
@@ -70,6 +55,11 @@ function tty(call: Tool): number {
   return is ? 0 : 1;
 }
 
+/** The lab's files lie on a machine that stays up: nothing need be written. */
+function sync(call: Tool): void {
+  for (const name of call.words) if (statOf(call.io, name) === undefined) call.fail(`error opening ${quoted(name)}: No such file or directory`);
+}
+
 function hostname(call: Tool): void {
   const { name, address } = call.shell.host;
   if (call.words.length > 0 && call.words[0] !== name) call.fail(`the lab and its members know this host as ${name}: it keeps that name`);
@@ -78,14 +68,11 @@ function hostname(call: Tool): void {
 
 export const commands: Commands = {
   hostname: tool("hostname", "s,short f,fqdn,long A,all-fqdns d,domain i,ip-address I,all-ip-addresses", hostname),
-  // the lab's files lie on a machine that stays up
-  sync: say(() => ""),
-  clear: say(() => "\x1b[H\x1b[2J\x1b[3J"),
+  sync: tool("sync", "d,data f,file-system", sync),
+  clear: tool("clear", "x T:", (call) => call.write(`\x1b[H\x1b[2J${call.has("x") ? "" : "\x1b[3J"}`)),
   history,
   getconf: tool("getconf", "", getconf, 2),
   tty: tool("tty", "s,silent,quiet", tty, 2),
-  nohup: starter([]),
-  nice: starter(["-n"]),
   uuidgen: tool("uuidgen", "r,random", (call) => call.write(`${randomUUID()}\n`)),
-  nproc: say(() => `${availableParallelism()}\n`),
+  nproc: tool("nproc", "all ignore:", (call) => call.write(`${Math.max(1, availableParallelism() - (Number(call.value("ignore")) || 0))}\n`)),
 };

@@ -151,8 +151,8 @@ function limitOf(letter: string, hard: boolean): string {
 const ulimit: ShellCommand = (io, shell) => {
   const flags = io.argv
     .filter((word) => word.startsWith("-"))
-    .join("")
-    .replaceAll("-", "");
+    .map((word) => word.slice(1))
+    .join("");
   const value = io.argv.find((word) => !word.startsWith("-"));
   const letter = [...flags].find((one) => one !== "S" && one !== "H") ?? "f";
   if (letter === "a") {

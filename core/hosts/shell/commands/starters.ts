@@ -1,4 +1,4 @@
-/** ionice, stdbuf and setsid: programs that start another one. All of a lab's hosts share one disk, and streams have no buffers to set. */
+/** nice, ionice, nohup, stdbuf and setsid: programs that start another one. All of a lab's hosts share one disk, and streams have no buffers to set. */
 import { quote } from "../language/quote.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
@@ -29,7 +29,7 @@ const start = starter("ionice", IONICE, 1, (options) => {
 const ionice: ShellCommand = (io, shell) => {
   const options = new Arguments(io.argv, IONICE, 1);
   // of a process that runs it tells what it has, and what it is to have is the machine's own matter
-  if (options.words.length > 0 && !options.has("pid")) return start(io, shell);
+  if (options.problem !== undefined || (options.words.length > 0 && !options.has("pid"))) return start(io, shell);
   if (options.value("class") === undefined) io.stdout.write(usual);
   return Promise.resolve(0);
 };
@@ -52,4 +52,20 @@ const setsid = starter("setsid", SETSID, 1, (options) =>
   options.words.length === 0 ? "setsid: no command specified\nTry 'setsid --help' for more information.\n" : undefined,
 );
 
-export const commands: Commands = { ionice, stdbuf, setsid };
+const nohup = starter("nohup", "", 125, ({ words }) => (words.length === 0 ? "nohup: missing operand\nTry 'nohup --help' for more information.\n" : undefined));
+
+const startNicely = starter("nice", "adjustment,n:", 125, (options) => {
+  const by = options.value("adjustment");
+  if (by !== undefined && !/^[-+]?\d+$/.test(by)) return `nice: invalid adjustment ‘${by}’\n`;
+  return options.words.length === 0 ? "nice: a command must be given with an adjustment\nTry 'nice --help' for more information.\n" : undefined;
+});
+
+const nice: ShellCommand = async (io, shell) => {
+  const [first, ...rest] = io.argv;
+  // -10 is -n 10
+  if (first !== undefined) return startNicely({ ...io, argv: [first.replace(/^-(?=-?\d)/, "-n"), ...rest] }, shell);
+  io.stdout.write("0\n");
+  return 0;
+};
+
+export const commands: Commands = { nice, nohup, ionice, stdbuf, setsid };
