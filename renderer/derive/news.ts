@@ -7,7 +7,10 @@ export interface News {
   readonly also: readonly string[];
 }
 
-const MOMENTS_MS = 10_000;
+/** Longer, and members that are restarted one after the other would seem to have gone together. */
+const MOMENTS_MS = 2000;
+/** Of one thing that each notices in its own time: a link that is down, a change of the members. */
+const NOTICED_MS = 10_000;
 /** What is to be expected: among nine members 72 links come up, and that etcd runs is said by the lab already. */
 const EXPECTED: ReadonlySet<string> = new Set<TimelineEvent["what"]>(["peer-active", "started", "ready"]);
 
@@ -24,7 +27,7 @@ export function newsOf(events: readonly TimelineEvent[], most: number): News[] {
     const link = event.what === "peer-inactive";
     const key = link ? `${event.what} ${event.peer}` : event.text;
     const same = last.get(key);
-    const recent = same !== undefined && event.host !== "" && event.at - same.event.at < MOMENTS_MS;
+    const recent = same !== undefined && event.host !== "" && event.at - same.event.at < (link || event.kind === "membership" ? NOTICED_MS : MOMENTS_MS);
     const again = recent && (event.host === same.event.host || same.also.includes(event.host));
     if (!recent || (again && !link)) {
       const one = { event, also: [] };

@@ -4,8 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Change, Commands } from "../../core/lab/contract/protocol.ts";
+import { causesOf } from "../../core/lab/contract/causes.ts";
 import { reduce } from "../../core/lab/contract/reduce.ts";
-import type { LabState, MemberView } from "../../core/lab/contract/state.ts";
+import type { LabState, MemberView, TimelineEvent } from "../../core/lab/contract/state.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/ground/platform/node/clock.ts";
 import { labPrograms } from "../../core/hosts/shell/programs.ts";
@@ -159,5 +160,16 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     for (let at = 0; at < 3; at++) await run("keys.put", { key: base64("slow"), value: base64(String(at)) });
     await expect.poll(() => state.members.find((member) => member.host === host)!.raft!.fsyncMs, WAIT).toBeGreaterThanOrEqual(50);
     await run("fault.heal", {});
+  });
+
+  it("tells that a leader has handed over, and blames neither silence nor its old fault", async () => {
+    const old = leader()!;
+    await run("fault.disk", { host: old.host, kind: "slow-fsync", amount: 1 });
+    await run("member.stop", { host: old.host });
+    const elected = (): TimelineEvent | undefined => state.timeline.findLast(({ what, term }) => what === "leader-elected" && term > old.raft!.term);
+    const why = (): string[] => (elected() === undefined ? [] : causesOf(state, elected()!).map(({ what, text }) => `${what}: ${text}`));
+    await expect
+      .poll(why, WAIT)
+      .toEqual([`campaign: asks for votes: ${old.host} has told it to`, expect.stringMatching(/^hands-over: hands leadership to /), "stopping: stops"]);
   });
 });

@@ -84,17 +84,17 @@ describe("what stands beside every view", () => {
       lost(3, "m3"),
       event(4, "m2", "leader-elected", "was elected leader"),
       lost(5, "m2"),
-      lost(60_000, "m3"),
+      lost(8000, "m3"),
     ];
     const said = (most: number) => newsOf(events, most).map((news) => [news.event.id, news.also]);
     expect(said(10)).toEqual([
-      [60_000, []],
+      [8000, []],
       [5, []],
       [4, []],
       [1, ["m3"]],
     ]);
     expect(said(2)).toEqual([
-      [60_000, []],
+      [8000, []],
       [5, []],
     ]);
   });

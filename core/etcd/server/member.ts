@@ -7,7 +7,7 @@ import type { Checkpoint } from "../lease/lessor.ts";
 import { NONE, type ReadState, type Role } from "../raft/index.ts";
 import type { Wal } from "../wal/wal.ts";
 import { AlarmType, LeaseCheckpointRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import { type ConfChange, ConfChangeType, type Entry, type HardState, type Message, type Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import { type ConfChange, ConfChangeType, type Entry, type HardState, type Message, MessageType, type Snapshot } from "../../ground/proto/gen/raftpb.ts";
 import type { ApplyingListener } from "./applying.ts";
 import { AutoCompactor } from "./auto-compaction.ts";
 import type { CorruptionChecker } from "./corruption.ts";
@@ -40,6 +40,8 @@ export class Member implements RaftLoopListener, ApplyingListener {
   });
   private stopped: Promise<void> | undefined;
   private campaigned = false;
+  /** the last handover that was told: its message goes again with every answer of who is to take over */
+  private handover = "";
 
   constructor(private readonly parts: OwnParts) {
     parts.loop.listen(this);
@@ -109,14 +111,12 @@ export class Member implements RaftLoopListener, ApplyingListener {
     }
     if (before.role === "StateLeader" && role !== "StateLeader") telemetry.happening("stepped-down", standing.term, "is no longer leader");
     if (role !== before.role && (role === "StateCandidate" || role === "StatePreCandidate")) {
-      const silence =
-        before.lead === NONE || before.lead === memberId
-          ? ""
-          : `: heard nothing of ${hex(before.lead)} for ${Math.round(clock.monotonic() - loop.leaderHeardAt)} ms`;
+      const silence = `heard nothing of ${hex(before.lead)} for ${Math.round(clock.monotonic() - loop.leaderHeardAt)} ms`;
+      const why = before.lead === NONE || before.lead === memberId ? "" : `: ${loop.wasCalled ? `${hex(before.lead)} has told it to` : silence}`;
       telemetry.happening(
         "campaign",
         standing.term,
-        `${role === "StateCandidate" ? "asks for votes" : "asks whether it would be voted for"}${silence}`,
+        `${role === "StateCandidate" ? "asks for votes" : "asks whether it would be voted for"}${why}`,
         before.lead,
       );
     }
@@ -145,7 +145,14 @@ export class Member implements RaftLoopListener, ApplyingListener {
   }
 
   send(messages: readonly Message[]): void {
+    for (const message of messages) if (message.type === MessageType.MsgTimeoutNow) this.handsOver(message);
     this.parts.transport.send(messages);
+  }
+
+  private handsOver({ to, term }: Message): void {
+    const { telemetry, standing } = this.parts;
+    if (this.handover !== `${term} ${to}`) telemetry.happening("hands-over", standing.term, `hands leadership to ${hex(to)}`, to);
+    this.handover = `${term} ${to}`;
   }
 
   sendSnapshot(message: Message): void {

@@ -119,6 +119,8 @@ export class RaftLoop {
   /** some that wait have seen no leader, and who asked for them may have gone meanwhile */
   private leaderless = false;
   private heardAt = 0;
+  /** the term in which a leader has last told it to stand for election */
+  private calledInTerm: number | undefined;
   private stepping = false;
   private scheduled = false;
   private stopped = false;
@@ -233,6 +235,7 @@ export class RaftLoop {
       return;
     }
     if (message.from === this.lead) this.heardAt = this.parts.clock.monotonic();
+    if (message.type === MessageType.MsgTimeoutNow) this.calledInTerm = message.term;
     this.guarded(() => this.node.step(message));
     this.wake();
   }
@@ -296,6 +299,12 @@ export class RaftLoop {
   /** Monotonic ms at which the leader was last heard. */
   get leaderHeardAt(): number {
     return this.heardAt;
+  }
+
+  /** It stands for election because its leader hands over, not because that is silent. */
+  get wasCalled(): boolean {
+    const { softState, hardState } = this.node.status();
+    return softState.role === "StateCandidate" && this.calledInTerm === hardState.term - 1;
   }
 
   get durableIndex(): number {

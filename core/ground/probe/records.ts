@@ -163,6 +163,7 @@ export interface HappeningRecord {
     | "leader-elected"
     | "leader-followed"
     | "leader-lost"
+    | "hands-over"
     | "stepped-down"
     | "snapshot-saved"
     | "snapshot-sent"

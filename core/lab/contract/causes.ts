@@ -1,6 +1,6 @@
 /**
  * Why something happened, from what the members and the lab told: the event before it that brought it about. A follower campaigns
- * because its leader died, was cut off or stepped down; a leader is elected because it campaigned; others follow because it was elected.
+ * because its leader died, was cut off, stepped down or handed over; a leader is elected because it campaigned; others follow because it was elected.
  * Where no told event explains it, nothing is guessed.
  */
 import { ALL_PEERS, type LabState, type TimelineEvent } from "./state.ts";
@@ -22,10 +22,16 @@ function isBetween(event: TimelineEvent, a: string, b: string): boolean {
   return event.what === "link-fault" && (goes(a, b) || goes(b, a));
 }
 
+/** A handover explains the next election, and no later one. */
+const handsOver = (earlier: TimelineEvent, leader: string, { term }: TimelineEvent): boolean =>
+  earlier.what === "hands-over" && earlier.host === leader && earlier.term >= term - 1;
+
 /** Why a leader was not heard any more. */
-function missed({ host }: TimelineEvent, leader: string): Match | undefined {
+function missed(event: TimelineEvent, leader: string): Match | undefined {
   if (leader === "") return undefined;
+  const { host } = event;
   return (earlier) => {
+    if (handsOver(earlier, leader, event)) return true;
     if (earlier.host === leader && (earlier.what === "down" || earlier.what === "stepped-down" || earlier.what === "disk-fault")) return true;
     // either direction will do: what does not reach the leader is not answered
     return isBetween(earlier, leader, host);
@@ -51,12 +57,15 @@ function explains(event: TimelineEvent, hostOf: (id: string) => string): Match |
       return missed(event, peer);
     case "leader-lost":
       return missed(event, peer);
+    case "hands-over":
+      return (earlier) => earlier.what === "stopping" && earlier.host === event.host && earlier.term === event.term;
     case "leader-elected":
       return (earlier) => earlier.what === "campaign" && earlier.host === event.host && earlier.term <= event.term;
     case "leader-followed":
       return (earlier) => earlier.what === "leader-elected" && earlier.host === peer && earlier.term === event.term;
     case "stepped-down":
       return (earlier) => {
+        if (handsOver(earlier, event.host, event)) return true;
         if (earlier.what === "link-fault") return earlier.host === event.host || earlier.peer === event.host;
         return earlier.what === "leader-elected" && earlier.host !== event.host && earlier.term >= event.term;
       };

@@ -175,10 +175,11 @@ export class LabFaults implements FaultDesk {
     if (fault.kind === "paused") this.parts.machine(fault.host).signalMember("SIGCONT");
     if (fault.kind === "powered-off") this.parts.machine(fault.host).switchOn();
     const left = this.mend(fault);
+    const over = fault.kind === "powered-off" ? `${fault.host} is on again` : `no longer: ${fault.text}`;
     this.parts.note({
       host: fault.host,
       kind: "fault",
-      text: left === "" ? `no longer: ${fault.text}` : `${fault.text}: ${left}`,
+      text: left === "" ? over : `${fault.text}: ${left}`,
       tone: left === "" ? "good" : "warn",
     });
     this.changed();

@@ -11,6 +11,7 @@ const LOOKS: Readonly<Record<HappeningRecord["what"], Look>> = {
   "leader-elected": ["leader", "good"],
   "leader-followed": ["election", "plain"],
   "leader-lost": ["leader", "warn"],
+  "hands-over": ["election", "plain"],
   "stepped-down": ["leader", "warn"],
   "snapshot-saved": ["snapshot", "plain"],
   "snapshot-sent": ["snapshot", "plain"],
