@@ -129,6 +129,7 @@ const may = {
     "programs/sed",
     "programs/text",
     "etcd/client",
+    "ground/tls",
     "ground/schedule",
     "ground/platform",
     "ground/proto",

@@ -8,7 +8,7 @@ import { furnishPackages } from "./kubelet/kubelet-files.ts";
 import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
 import type { Flavour } from "../lab/contract/labs.ts";
 import { clientUrlOf, CONFIG_FILE, etcdConfig, etcdUnit, type MemberPlan, PROFILE_FILE, profile } from "./member/member-files.ts";
-import { asUuid, idOf } from "./kernel/machine.ts";
+import { asUuid, idOf } from "./shell/kernel/machine.ts";
 import { PKI } from "./member/lab-pki.ts";
 import { FIRST_ACCOUNTS } from "./shell/accounts.ts";
 import { replaceFile } from "../ground/platform/node/replace-file.ts";

@@ -195,7 +195,10 @@ export class Lab implements LabHost, CommandedLab {
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     const shape = shapeOf(file);
     // what is seen, and what may be broken
-    this.seen = new Observation(clock, emptyState(options, file.name), (id) => this.hosts.find((host) => host.memberId === id)?.name);
+    this.seen = new Observation(clock, emptyState(options, file.name), {
+      hostOf: (id) => this.hosts.find((host) => host.memberId === id)?.name,
+      shownOn: (host, text) => this.machine(host).files.shownText(text),
+    });
     const { feed } = this.seen;
     this.mail = new Mail({
       hosts: plan.hosts.map((one) => one.host),
@@ -447,7 +450,7 @@ export class Lab implements LabHost, CommandedLab {
     const [words, tone] = text[state];
     const down = state !== "starting" && state !== "running";
     if (down && state !== "paused") this.mail.lost(host);
-    this.note({ host, kind: "process", text: words, tone, what: down ? "down" : "" });
+    this.note({ host, kind: "process", text: words, tone, what: down ? "down" : "up" });
     this.faults.processTurned(host, state === "paused");
   }
 

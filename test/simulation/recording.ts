@@ -49,7 +49,7 @@ export class Recording implements Onlooker {
     const recorder = new Recorder({ clock, state: () => feed.state, deflate: deflateQuickly });
     feed.record((frame) => recorder.take(frame));
     const hostOf = (id: string): string | undefined => [...this.views.values()].find((view) => view.id === id)?.host;
-    const timeline = new Timeline(1, (event) => feed.event(event), hostOf);
+    const timeline = new Timeline(1, (event) => feed.event(event), { hostOf, shownOn: (_, text) => text });
     const telemetry = new Telemetry(feed, timeline, new RequestWays(), { accept: () => undefined }, clock, {
       onHello: (name, id, clusterId) =>
         this.see(

@@ -40,6 +40,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
   });
   private stopped: Promise<void> | undefined;
   private campaigned = false;
+  private ledTerm = 0;
   /** the last handover that was told: its message goes again with every answer of who is to take over */
   private handover = "";
 
@@ -97,6 +98,13 @@ export class Member implements RaftLoopListener, ApplyingListener {
     const before = { lead: standing.lead, role: standing.role };
     standing.lead = lead;
     standing.role = role;
+    if (role === "StateLeader") this.ledTerm = standing.term;
+    else if (before.role === "StateLeader")
+      telemetry.happening(
+        "stepped-down",
+        standing.term,
+        `is no longer leader: ${standing.term === this.ledTerm ? "no majority answers" : "there is a later term"}`,
+      );
     if (lead !== NONE && lead !== before.lead) {
       standing.leaderChanges++;
       standing.leadElectedAt = clock.monotonic();
@@ -107,12 +115,14 @@ export class Member implements RaftLoopListener, ApplyingListener {
       else telemetry.happening("leader-followed", standing.term, `follows leader ${hex(lead)}`, lead);
     } else if (lead === NONE && before.lead !== NONE) {
       log.info(`raft.node: ${hex(memberId)} lost leader ${hex(before.lead)} at term ${standing.term}`, { logger: "raft" });
-      telemetry.happening("leader-lost", standing.term, `lost leader ${hex(before.lead)}`, before.lead);
+      if (before.lead !== memberId) telemetry.happening("leader-lost", standing.term, `lost leader ${hex(before.lead)}`, before.lead);
     }
-    if (before.role === "StateLeader" && role !== "StateLeader") telemetry.happening("stepped-down", standing.term, "is no longer leader");
     if (role !== before.role && (role === "StateCandidate" || role === "StatePreCandidate")) {
       const silence = `heard nothing of ${hex(before.lead)} for ${Math.round(clock.monotonic() - loop.leaderHeardAt)} ms`;
-      const why = before.lead === NONE || before.lead === memberId ? "" : `: ${loop.wasCalled ? `${hex(before.lead)} has told it to` : silence}`;
+      const why =
+        before.lead === NONE || before.lead === memberId
+          ? ""
+          : `: ${role === "StateCandidate" && loop.calledInTerm === standing.term - 1 ? `${hex(before.lead)} has told it to` : silence}`;
       telemetry.happening(
         "campaign",
         standing.term,

@@ -119,8 +119,7 @@ export class RaftLoop {
   /** some that wait have seen no leader, and who asked for them may have gone meanwhile */
   private leaderless = false;
   private heardAt = 0;
-  /** the term in which a leader has last told it to stand for election */
-  private calledInTerm: number | undefined;
+  private calledIn: number | undefined;
   private stepping = false;
   private scheduled = false;
   private stopped = false;
@@ -235,7 +234,7 @@ export class RaftLoop {
       return;
     }
     if (message.from === this.lead) this.heardAt = this.parts.clock.monotonic();
-    if (message.type === MessageType.MsgTimeoutNow) this.calledInTerm = message.term;
+    if (message.type === MessageType.MsgTimeoutNow) this.calledIn = message.term;
     this.guarded(() => this.node.step(message));
     this.wake();
   }
@@ -301,10 +300,9 @@ export class RaftLoop {
     return this.heardAt;
   }
 
-  /** It stands for election because its leader hands over, not because that is silent. */
-  get wasCalled(): boolean {
-    const { softState, hardState } = this.node.status();
-    return softState.role === "StateCandidate" && this.calledInTerm === hardState.term - 1;
+  /** The term in which a leader has last told it to stand for election. */
+  get calledInTerm(): number | undefined {
+    return this.calledIn;
   }
 
   get durableIndex(): number {
@@ -371,11 +369,12 @@ export class RaftLoop {
     this.flushProposals();
     while (this.node.hasReady() && !this.stopped) {
       const { softState, hardState, readStates, messages } = this.node.ready();
+      // first: a new role is one of the new term
+      if (hardState !== undefined) this.listener.onHardState(hardState);
       if (softState !== undefined) {
         this.lead = softState.lead;
         this.listener.onRole(softState.lead, softState.role);
       }
-      if (hardState !== undefined) this.listener.onHardState(hardState);
       for (const state of readStates) this.listener.onReadState(state);
       this.dispatch(messages);
       if (this.waiting.length > 0 && softState !== undefined) this.flushProposals();

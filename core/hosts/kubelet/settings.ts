@@ -4,7 +4,7 @@ import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/kube-object.ts";
 import { partFlags, StartProblem } from "../control-plane/flags.ts";
 import type { FileTree } from "../files/host-tree.ts";
-import { SWAPS } from "../kernel/settings.ts";
+import { SWAPS } from "../shell/kernel/settings.ts";
 
 export interface KubeletSettings {
   /** "": the host's name */

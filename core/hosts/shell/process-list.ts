@@ -1,6 +1,6 @@
 /** All processes of a host: init, its services, and what its shells run. */
-import { procOf } from "../kernel/proc-files.ts";
-import { ProcFolder } from "../kernel/proc-folder.ts";
+import { procOf } from "./kernel/proc-files.ts";
+import { ProcFolder } from "./kernel/proc-folder.ts";
 import { shellProcesses } from "./language/processes.ts";
 import type { ProcessRow, ShellHost } from "./world.ts";
 

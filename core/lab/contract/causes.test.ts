@@ -58,6 +58,25 @@ describe("why", () => {
     expect(causeOf(state, killed)).toBeUndefined();
   });
 
+  test("a fault that was mended explains nothing any more, and neither does the death of a member that is back", () => {
+    const [cut, slow] = [event(0, "m1", "link-fault", { peer: "m2" }), event(10, "m1", "disk-fault")];
+    const [killed, back] = [event(20, "m1", "down"), event(30, "m1", "up")];
+    const lost = event(9000, "m2", "leader-lost", { peer: "a1" });
+    const cause = (...timeline: TimelineEvent[]): TimelineEvent | undefined => causeOf({ members, timeline }, lost);
+    expect(cause(cut, slow, killed, back)).toBe(slow);
+    expect(cause(cut, slow, event(40, "m1", "mended"))).toBe(cut);
+    expect(cause(cut, slow, event(40, "m1", "mended", { peer: "m2" }))).toBe(slow);
+    expect(cause(cut, slow, event(40, "", "mended"))).toBeUndefined();
+    expect(cause(cut, event(8500, "", "mended"))).toBe(cut);
+  });
+
+  test("a leader steps down because its followers died, or because it has heard of a later one", () => {
+    const [died, elected] = [event(10, "m2", "down"), event(1200, "m3", "leader-elected", { term: 2 })];
+    const state = { members, timeline: [died, elected] };
+    expect(causeOf(state, event(2000, "m1", "stepped-down"))).toBe(died);
+    expect(causeOf(state, event(2000, "m1", "stepped-down", { term: 2 }))).toBe(elected);
+  });
+
   test("a snapshot is taken over because it was sent, and an fsync is slow because the disk was made so", () => {
     const sent = event(10, "m1", "snapshot-sent", { peer: "a3" });
     const received = event(20, "m3", "snapshot-received");

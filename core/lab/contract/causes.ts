@@ -1,7 +1,7 @@
 /**
  * Why something happened, from what the members and the lab told: the event before it that brought it about. A follower campaigns
  * because its leader died, was cut off, stepped down or handed over; a leader is elected because it campaigned; others follow because it was elected.
- * Where no told event explains it, nothing is guessed.
+ * What had been mended by then explains nothing, and where no told event explains it, nothing is guessed.
  */
 import { ALL_PEERS, type LabState, type TimelineEvent } from "./state.ts";
 
@@ -10,6 +10,12 @@ const LOOK_BACK_MS = 10 * 60_000;
 
 /** A part that has lost what it needs ends within this time. */
 const NEEDED_MS = 120_000;
+
+/** What is over may still show so much later: an election timeout has begun before. */
+const LINGERS_MS = 2000;
+
+/** The lab may hear of a process's end after the peers that it had connections to. */
+const HEARD_LATE_MS = 200;
 
 /** Causes of causes that are told. */
 const CHAIN_MAX = 8;
@@ -26,13 +32,24 @@ function isBetween(event: TimelineEvent, a: string, b: string): boolean {
 const handsOver = (earlier: TimelineEvent, leader: string, { term }: TimelineEvent): boolean =>
   earlier.what === "hands-over" && earlier.host === leader && earlier.term >= term - 1;
 
+/** Whether `later` tells that a fault is mended, or a member back. */
+function ends(later: TimelineEvent, { what, host, peer }: TimelineEvent): boolean {
+  if (what === "down" || what === "failed" || what === "stopping") return later.what === "up" && later.host === host;
+  if (what === "stepped-down") return later.what === "leader-elected" && later.host === host;
+  if (later.what !== "mended" || !what.endsWith("-fault")) return false;
+  return later.host === "" ? later.peer === "" || what === "link-fault" : later.host === host && later.peer === peer;
+}
+
+const isGone = ({ what, host }: TimelineEvent, who: string): boolean => host === who && (what === "down" || what === "failed");
+
 /** Why a leader was not heard any more. */
 function missed(event: TimelineEvent, leader: string): Match | undefined {
   if (leader === "") return undefined;
   const { host } = event;
   return (earlier) => {
     if (handsOver(earlier, leader, event)) return true;
-    if (earlier.host === leader && (earlier.what === "down" || earlier.what === "stepped-down" || earlier.what === "disk-fault")) return true;
+    if (isGone(earlier, leader)) return true;
+    if (earlier.host === leader && (earlier.what === "stepped-down" || earlier.what === "disk-fault")) return true;
     // either direction will do: what does not reach the leader is not answered
     return isBetween(earlier, leader, host);
   };
@@ -53,7 +70,11 @@ function explains(event: TimelineEvent, hostOf: (id: string) => string): Match |
       // it had no leader any more: it goes on with what it began when it missed the last one, or has only just started
       if (event.peer === "")
         return (earlier) =>
-          earlier.host === event.host && (earlier.what === "leader-lost" || earlier.what === "started" || (earlier.what === "campaign" && earlier.peer !== ""));
+          earlier.host === event.host &&
+          (earlier.what === "leader-lost" ||
+            earlier.what === "stepped-down" ||
+            earlier.what === "started" ||
+            (earlier.what === "campaign" && earlier.peer !== ""));
       return missed(event, peer);
     case "leader-lost":
       return missed(event, peer);
@@ -67,16 +88,20 @@ function explains(event: TimelineEvent, hostOf: (id: string) => string): Match |
       return (earlier) => {
         if (handsOver(earlier, event.host, event)) return true;
         if (earlier.what === "link-fault") return earlier.host === event.host || earlier.peer === event.host;
-        return earlier.what === "leader-elected" && earlier.host !== event.host && earlier.term >= event.term;
+        if (earlier.host === event.host) return false;
+        // it has heard of the next leader's term, or is still in its own and misses its followers
+        return earlier.term === event.term && (earlier.what === "leader-elected" || earlier.what === "down");
       };
     case "peer-inactive":
       if (peer === "") return undefined;
-      return (earlier) => (earlier.what === "down" && earlier.host === peer) || isBetween(earlier, peer, event.host);
+      return (earlier) => isGone(earlier, peer) || (earlier.what === "stopping" && earlier.host === peer) || isBetween(earlier, peer, event.host);
     case "snapshot-received":
       return (earlier) => earlier.what === "snapshot-sent" && hostOf(earlier.peer) === event.host;
     case "slow-fsync":
     case "failed":
       return (earlier) => earlier.what === "disk-fault" && earlier.host === event.host;
+    case "down":
+      return (earlier) => earlier.what === "failed" && earlier.host === event.host && event.at - earlier.at < NEEDED_MS;
     case "part-down":
       return (earlier) => earlier.host === event.host && brings(earlier, event);
     case "part-leads":
@@ -101,13 +126,17 @@ function hostsOf(state: Pick<LabState, "members">): (id: string) => string {
 export function causeOf(state: Pick<LabState, "members" | "timeline">, event: TimelineEvent): TimelineEvent | undefined {
   const match = explains(event, hostsOf(state));
   if (match === undefined) return undefined;
-  let cause: TimelineEvent | undefined;
-  // members' batches overlap, so the order of the list is not that of time
-  for (const earlier of state.timeline) {
-    if (earlier.at > event.at || earlier.at < event.at - LOOK_BACK_MS || earlier.id === event.id) continue;
-    if (match(earlier) && (cause === undefined || earlier.at >= cause.at)) cause = earlier;
-  }
-  return cause;
+  const { timeline } = state;
+  const latest = ({ what }: TimelineEvent): number => event.at + (what === "down" && event.what === "peer-inactive" ? HEARD_LATE_MS : 0);
+  const wasOver = (earlier: TimelineEvent): boolean =>
+    timeline.some((later) => later.at >= earlier.at && later.at < event.at - LINGERS_MS && ends(later, earlier));
+  return (
+    timeline
+      .filter((earlier) => earlier.at <= latest(earlier) && earlier.at >= event.at - LOOK_BACK_MS && earlier.id !== event.id && match(earlier))
+      // members' batches overlap, so the order of the list is not that of time
+      .sort((a, b) => a.at - b.at)
+      .findLast((earlier) => !wasOver(earlier))
+  );
 }
 
 /** What explains it, what explains that, and so on: the nearest first. */
@@ -121,6 +150,8 @@ export function causesOf(state: Pick<LabState, "members" | "timeline">, event: T
 /** What this event explains, in order of time. */
 export function effectsOf(state: Pick<LabState, "members" | "timeline">, event: TimelineEvent): TimelineEvent[] {
   return state.timeline
-    .filter((later) => later.at >= event.at && later.at <= event.at + LOOK_BACK_MS && later.id !== event.id && causeOf(state, later)?.id === event.id)
+    .filter(
+      (later) => later.at >= event.at - HEARD_LATE_MS && later.at <= event.at + LOOK_BACK_MS && later.id !== event.id && causeOf(state, later)?.id === event.id,
+    )
     .sort((a, b) => a.at - b.at);
 }

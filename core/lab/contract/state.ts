@@ -169,7 +169,19 @@ export interface TimelineEvent {
   readonly text: string;
   readonly tone: "plain" | "good" | "warn" | "bad";
   /** what it is to other events (`causes.ts`): a member's own word, or what the lab did or saw; "" where nothing follows from it */
-  readonly what: HappeningRecord["what"] | "down" | "link-fault" | "disk-fault" | "part-fault" | "part-down" | "part-leads" | "node-lost" | "evicted" | "";
+  readonly what:
+    | HappeningRecord["what"]
+    | "down"
+    | "up"
+    | "link-fault"
+    | "disk-fault"
+    | "mended"
+    | "part-fault"
+    | "part-down"
+    | "part-leads"
+    | "node-lost"
+    | "evicted"
+    | "";
   /** the other member it is about, hex id or host; of a link its receiver, ALL_PEERS of a member that is cut off; of a part its name; "" where there is none */
   readonly peer: string;
 }

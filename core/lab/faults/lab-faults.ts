@@ -11,7 +11,7 @@ import type { LinkFaultKind } from "../contract/link-faults/index.ts";
 import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../contract/state.ts";
 import { FaultBoard, SLOW_MOTION, STEP_MODE } from "./fault-board.ts";
 import { FileFaults } from "./file-faults.ts";
-import { kernelSays } from "../../hosts/kernel/log.ts";
+import { kernelSays } from "../../hosts/shell/kernel/log.ts";
 import { type LabHostMachine, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts";
 import type { Mail } from "./mail.ts";
 import type { PartName } from "../contract/parts.ts";
@@ -31,6 +31,10 @@ export interface FaultParts {
   note(what: Note): void;
   /** files of a data-dir are not what they were */
   filesChanged(): void;
+}
+
+function whatOf({ part, to, kind }: ActiveFault): TimelineEvent["what"] {
+  return part !== undefined ? "part-fault" : to !== "" ? "link-fault" : isHostFault(kind) && hostFaults[kind].ofDisk ? "disk-fault" : "";
 }
 
 export class LabFaults implements FaultDesk {
@@ -148,7 +152,7 @@ export class LabFaults implements FaultDesk {
     if (cut.length > 0)
       for (const host of side)
         this.parts.note({ host, kind: "fault", text: `${names} ${verb} cut off from all others`, tone: "bad", what: "link-fault", peer: ALL_PEERS });
-    else if (mended.length > 0) this.parts.note({ host: "", kind: "fault", text: "nobody is cut off any more", tone: "good" });
+    else if (mended.length > 0) this.parts.note({ host: "", kind: "fault", text: "nobody is cut off any more", tone: "good", what: "mended", peer: ALL_PEERS });
     this.changed();
   }
 
@@ -181,6 +185,7 @@ export class LabFaults implements FaultDesk {
       kind: "fault",
       text: left === "" ? over : `${fault.text}: ${left}`,
       tone: left === "" ? "good" : "warn",
+      ...(left === "" && whatOf(fault) !== "" && { what: "mended", peer: fault.part ?? fault.to }),
     });
     this.changed();
   }
@@ -204,7 +209,13 @@ export class LabFaults implements FaultDesk {
       if (left !== "") this.parts.note({ host: fault.host, kind: "fault", text: `${fault.text}: ${left}`, tone: "warn" });
     }
     if (undone.length > 0)
-      this.parts.note({ host: "", kind: "fault", text: undone.length === 1 ? "the fault is healed" : `all ${undone.length} faults are healed`, tone: "good" });
+      this.parts.note({
+        host: "",
+        kind: "fault",
+        text: undone.length === 1 ? "the fault is healed" : `all ${undone.length} faults are healed`,
+        tone: "good",
+        what: "mended",
+      });
     this.changed();
   }
 
@@ -231,8 +242,7 @@ export class LabFaults implements FaultDesk {
   }
 
   private faulted(fault: ActiveFault): ActiveFault {
-    const what =
-      fault.part !== undefined ? "part-fault" : fault.to !== "" ? "link-fault" : isHostFault(fault.kind) && hostFaults[fault.kind].ofDisk ? "disk-fault" : "";
+    const what = whatOf(fault);
     this.parts.note({ host: fault.host, kind: "fault", text: fault.text, tone: isHard(fault.kind) ? "bad" : "warn", what, peer: fault.part ?? fault.to });
     this.changed();
     return fault;

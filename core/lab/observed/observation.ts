@@ -8,7 +8,7 @@ import { deflateQuickly } from "../recording/deflate.ts";
 import { Recorder } from "../recording/recorder.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { RequestWays } from "./request-ways.ts";
-import { Timeline } from "./timeline.ts";
+import { type LabNames, Timeline } from "./timeline.ts";
 
 export class Observation {
   readonly feed: ChangeFeed;
@@ -18,10 +18,9 @@ export class Observation {
   readonly recorder: Recorder;
   private readonly meters = new Map<string, MeterHistory>();
 
-  /** @param hostOf the host of a member, by its id */
-  constructor(clock: Clock, begin: LabState, hostOf: (memberId: string) => string | undefined) {
+  constructor(clock: Clock, begin: LabState, names: LabNames) {
     this.feed = new ChangeFeed(clock, begin);
-    this.timeline = new Timeline(1, (event) => this.feed.event(event), hostOf);
+    this.timeline = new Timeline(1, (event) => this.feed.event(event), names);
     this.recorder = new Recorder({ clock, state: () => this.feed.state, answers: () => this.answers(), deflate: deflateQuickly });
     this.feed.record((frame) => this.recorder.take(frame));
   }

@@ -29,11 +29,10 @@ function make() {
   const progress: [string, object][] = [];
   const telemetry = new Telemetry(
     feed,
-    new Timeline(
-      1,
-      (event) => feed.event(event),
-      (id) => (id === "8e9e05c52164694d" ? "m1" : undefined),
-    ),
+    new Timeline(1, (event) => feed.event(event), {
+      hostOf: (id) => (id === "8e9e05c52164694d" ? "m1" : undefined),
+      shownOn: (host, text) => text.replace(`/labs/a/hosts/${host}`, ""),
+    }),
     new RequestWays(),
     { accept: () => undefined },
     clock,
@@ -269,6 +268,11 @@ describe("states and happenings", () => {
       { kind: "happening", at: 5, what: "leader-lost", term: 3, text: "lost leader 8e9e05c52164694d, asks 91bc3c398fb3c146", peer: "8e9e05c52164694d" },
     ]);
     expect(changes()).toMatchObject([{ events: [{ text: "lost leader m1, asks 91bc3c398fb3c146", peer: "8e9e05c52164694d" }] }]);
+  });
+  it("name files as their host does: a recording goes to other people", () => {
+    const { tell, changes } = make();
+    tell("m2", [{ kind: "happening", at: 5, what: "failed", term: 3, text: "wal: fdatasync /labs/a/hosts/m2/var/lib/etcd/0.wal" }]);
+    expect(changes()).toMatchObject([{ events: [{ text: "wal: fdatasync /var/lib/etcd/0.wal" }] }]);
   });
 });
 

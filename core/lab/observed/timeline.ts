@@ -33,17 +33,22 @@ const LOOKS: Readonly<Record<HappeningRecord["what"], Look>> = {
 
 const MEMBER_ID = /\b[0-9a-f]{12,16}\b/g;
 
+/** How a lab's users call what members know by other names. */
+export interface LabNames {
+  /** who has a member's id now; undefined: nobody that is known */
+  hostOf(id: string): string | undefined;
+  /** with paths as that host has them, not as this machine does */
+  shownOn(host: string, text: string): string;
+}
+
 export class Timeline {
   private nextId: number;
 
-  /**
-   * @param firstId above all ids of the lab's earlier lives
-   * @param hostOf who has a member's id now; undefined: nobody that is known
-   */
+  /** @param firstId above all ids of the lab's earlier lives */
   constructor(
     firstId: number,
     private readonly tell: (event: TimelineEvent) => void,
-    private readonly hostOf: (id: string) => string | undefined = () => undefined,
+    private readonly names: LabNames,
   ) {
     this.nextId = firstId;
   }
@@ -51,7 +56,7 @@ export class Timeline {
   happened(host: string, record: HappeningRecord): void {
     const [kind, tone] = LOOKS[record.what];
     // members know each other by id, and after a restore nobody has the old ones any more
-    const text = record.text.replace(MEMBER_ID, (id) => this.hostOf(id) ?? id);
+    const text = this.names.shownOn(host, record.text).replace(MEMBER_ID, (id) => this.names.hostOf(id) ?? id);
     this.add({ at: record.at, host, kind, term: record.term, text, tone, what: record.what, peer: record.peer ?? "" });
   }
 

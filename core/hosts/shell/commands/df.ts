@@ -2,7 +2,7 @@
 import { type StatsFs, statfsSync } from "node:fs";
 import { fileError } from "../../../programs/text/file-errors.ts";
 import type { Commands } from "./command.ts";
-import { DISK } from "../../kernel/machine.ts";
+import { DISK } from "../kernel/machine.ts";
 import { isDiskFull } from "./felt-faults.ts";
 import { statOf } from "./own-path.ts";
 import { named } from "./quoted.ts";

@@ -2,7 +2,7 @@
 import { arch } from "node:os";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
-import { RELEASE } from "../../kernel/machine.ts";
+import { RELEASE } from "../kernel/machine.ts";
 import { skewOf } from "./felt-faults.ts";
 import { unitTime } from "./unit-status.ts";
 import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";

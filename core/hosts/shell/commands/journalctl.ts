@@ -1,6 +1,6 @@
 /** journalctl over a host's journal: by unit or boot, the last lines, since a time, and following. */
-import { bootsIn, KERNEL, levelNamed, LEVELS } from "../../kernel/log.ts";
-import { bootId } from "../../kernel/proc-files.ts";
+import { bootsIn, KERNEL, levelNamed, LEVELS } from "../kernel/log.ts";
+import { bootId } from "../kernel/proc-files.ts";
 import type { JournalLine, ShellHost } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { journalText, journalTag, unitPattern, unitTime } from "./unit-status.ts";

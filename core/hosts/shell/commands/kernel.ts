@@ -1,6 +1,6 @@
 /** swapon, swapoff, sysctl, modprobe and lsmod. */
-import { MODULES } from "../../kernel/proc-files.ts";
-import { applySetting, linesIn, listedSwaps, settingFiles, settingPath, usedSwaps, useSwaps, USUAL_SETTINGS } from "../../kernel/settings.ts";
+import { MODULES } from "../kernel/proc-files.ts";
+import { applySetting, linesIn, listedSwaps, settingFiles, settingPath, usedSwaps, useSwaps, USUAL_SETTINGS } from "../kernel/settings.ts";
 import type { Commands } from "./command.ts";
 import { statOf } from "./own-path.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";

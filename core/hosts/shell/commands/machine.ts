@@ -1,6 +1,6 @@
 /** Small commands that tell of a machine and its terminal, as hostname, getconf and history. */
 import { randomUUID } from "node:crypto";
-import { PAGE_BYTES, TICKS_PER_SECOND } from "../../kernel/usage.ts";
+import { PAGE_BYTES, TICKS_PER_SECOND } from "../kernel/usage.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { availableParallelism, totalmem } from "node:os";
 import { statOf } from "./own-path.ts";

@@ -1,5 +1,5 @@
 /** mount, umount, findmnt and lsblk. A host has one disk with one file system, and no other can be added. */
-import { DISK } from "../../kernel/machine.ts";
+import { DISK } from "../kernel/machine.ts";
 import type { Commands } from "./command.ts";
 import { diskOf } from "./df.ts";
 import { statOf } from "./own-path.ts";

@@ -1,7 +1,7 @@
 /** lsof and fuser: who has a port or a file of this host open; and ulimit: how many a program may have. */
 import { statSync } from "node:fs";
-import { connectionsOf, listenersOf, type Socket } from "../../kernel/sockets.ts";
-import { descriptorsOf, ifKnown, limitsText, programName } from "../../kernel/usage.ts";
+import { connectionsOf, listenersOf, type Socket } from "../kernel/sockets.ts";
+import { descriptorsOf, ifKnown, limitsText, programName } from "../kernel/usage.ts";
 import type { ProcessRow } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { statOf } from "./own-path.ts";

@@ -3,7 +3,7 @@ import { loadavg } from "node:os";
 import { currentUser, asUser, ROOT } from "../../../ground/platform/rights/user.ts";
 import { formatted } from "../../../programs/dates/format.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { bootsIn, KERNEL } from "../../kernel/log.ts";
+import { bootsIn, KERNEL } from "../kernel/log.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { removeRules, rulesOf } from "./link-rules.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";

@@ -1,5 +1,5 @@
 /** pgrep, pidof, pkill and killall: over a host's services, and what its shells run. */
-import { programName } from "../../kernel/usage.ts";
+import { programName } from "../kernel/usage.ts";
 import { allProcesses } from "../process-list.ts";
 import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProcessRow } from "../world.ts";

@@ -1,7 +1,7 @@
 /** free, uname and arch: what a host has of memory, and what it is. All hosts of a lab share this machine's. */
 import { freemem, totalmem } from "node:os";
-import { BUILD, MACHINE, RELEASE } from "../../kernel/machine.ts";
-import { SWAP_BYTES, usedSwaps } from "../../kernel/settings.ts";
+import { BUILD, MACHINE, RELEASE } from "../kernel/machine.ts";
+import { SWAP_BYTES, usedSwaps } from "../kernel/settings.ts";
 import type { Commands } from "./command.ts";
 import { type Tool, tool } from "./tool.ts";
 

@@ -2,7 +2,7 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { CalendarError, nextTime, parseCalendar } from "../../../ground/schedule/calendar.ts";
 import { formatSpan, parseSpan } from "../../../ground/schedule/time-span.ts";
-import { levelNamed } from "../../kernel/log.ts";
+import { levelNamed } from "../kernel/log.ts";
 import { UnitError } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { unitTime } from "./unit-status.ts";

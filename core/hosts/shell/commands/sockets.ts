@@ -1,7 +1,7 @@
 /** ss and netstat: who listens on this host, and who is connected. */
 import type { Address } from "../../../ground/platform/address-book.ts";
-import { connectionsOf, listenersOf, type Socket } from "../../kernel/sockets.ts";
-import { programName } from "../../kernel/usage.ts";
+import { connectionsOf, listenersOf, type Socket } from "../kernel/sockets.ts";
+import { programName } from "../kernel/usage.ts";
 import type { Commands } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 

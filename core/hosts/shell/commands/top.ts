@@ -3,7 +3,7 @@ import { availableParallelism, freemem, totalmem } from "node:os";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { uptimeLine } from "./power.ts";
 import { allProcesses } from "../process-list.ts";
-import { programName, usageOf } from "../../kernel/usage.ts";
+import { programName, usageOf } from "../kernel/usage.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 const OPTIONS = "delay,d: iterations,n: pid,p: sort-override,o: user,u: batch,b cmdline-toggle,c threads-show,H";

@@ -1,5 +1,5 @@
 /** How systemctl shows a unit. */
-import { KERNEL } from "../../kernel/log.ts";
+import { KERNEL } from "../kernel/log.ts";
 import { posix } from "node:path";
 import { formatSpan } from "../../../ground/schedule/time-span.ts";
 import type { JournalLine, UnitStatus } from "../world.ts";

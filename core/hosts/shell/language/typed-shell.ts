@@ -1,5 +1,5 @@
 /** A host's shell as somebody sits at it: whole commands come one after the other, and it remembers what they leave behind. */
-import { kernelSays } from "../../kernel/log.ts";
+import { kernelSays } from "../kernel/log.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Jobs } from "../jobs.ts";
 import type { ShellTerminal } from "../terminal.ts";

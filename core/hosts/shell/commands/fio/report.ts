@@ -3,7 +3,7 @@ import { formatted } from "../../../../programs/dates/format.ts";
 import type { Job } from "./job.ts";
 import { type Latencies, PERCENTILES } from "./latencies.ts";
 
-export const VERSION = "fio-3.33";
+const VERSION = "fio-3.33";
 
 export interface Result {
   readonly writes: Latencies;

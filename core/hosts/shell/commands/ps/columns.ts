@@ -1,7 +1,7 @@
 /** What ps can tell of a process, by the names that -o and --sort take. */
 import { totalmem } from "node:os";
 import { formatted } from "../../../../programs/dates/format.ts";
-import { programName, type Usage } from "../../../kernel/usage.ts";
+import { programName, type Usage } from "../../kernel/usage.ts";
 import type { ProcessRow } from "../../world.ts";
 
 export interface Listed extends ProcessRow, Usage {

@@ -1,6 +1,6 @@
 /** ps: the processes of this host, chosen and shown as procps does it, with options of UNIX (-ef), BSD (aux) and GNU (--sort). */
 import { Arguments } from "../../../../programs/text/getopt.ts";
-import { programName, usageOf } from "../../../kernel/usage.ts";
+import { programName, usageOf } from "../../kernel/usage.ts";
 import { Accounts } from "../../accounts.ts";
 import { allProcesses, loginsOf } from "../../process-list.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";

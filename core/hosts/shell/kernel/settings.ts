@@ -1,7 +1,7 @@
 /** Swap and sysctl: a host has no kernel of its own, so what is set is written down below /proc, for kubeadm and the kubelet to find. */
 import { dirname } from "node:path";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
-import type { HostFiles } from "../shell/world.ts";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
+import type { HostFiles } from "../world.ts";
 
 export const SWAPS = "/proc/swaps";
 export const NO_SWAPS = "Filename\tType\tSize\tUsed\tPriority\n";

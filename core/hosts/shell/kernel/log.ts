@@ -1,5 +1,5 @@
 /** What a host's kernel says. It stands in the journal, where its first words part one boot from the next. */
-import type { JournalDesk, JournalLine } from "../shell/world.ts";
+import type { JournalDesk, JournalLine } from "../world.ts";
 import { BUILD, RELEASE } from "./machine.ts";
 
 export const KERNEL = "kernel";

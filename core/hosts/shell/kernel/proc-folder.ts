@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { linksAreFiles, lstatSync, symlinkSync } from "../../ground/platform/node/links.ts";
+import { linksAreFiles, lstatSync, symlinkSync } from "../../../ground/platform/node/links.ts";
 import type { Entry } from "./proc-files.ts";
 
 /** What is set there stays while a lab is closed, as the programs that were started by hand do not. */

@@ -1,6 +1,6 @@
 /** What a host's programs take of this machine, where it tells (proc(5)). */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
-import type { ProcessRow } from "../shell/world.ts";
+import type { ProcessRow } from "../world.ts";
 
 export const TICKS_PER_SECOND = 100;
 export const PAGE_BYTES = 4096;

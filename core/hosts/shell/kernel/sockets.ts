@@ -1,7 +1,7 @@
 /** Who listens on a host, and who is connected. Connections are those that this machine's kernel tells of etcd and the API server. */
 import { readFileSync } from "node:fs";
-import type { Address } from "../../ground/platform/address-book.ts";
-import type { ProcessRow, ShellHost, ShellWorld } from "../shell/world.ts";
+import type { Address } from "../../../ground/platform/address-book.ts";
+import type { ProcessRow, ShellHost, ShellWorld } from "../world.ts";
 import { descriptorsOf, ifKnown } from "./usage.ts";
 
 export interface Socket {

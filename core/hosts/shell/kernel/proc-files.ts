@@ -2,8 +2,8 @@
 import { randomUUID } from "node:crypto";
 import { availableParallelism, cpus, freemem, loadavg, totalmem } from "node:os";
 import { posix } from "node:path";
-import { Accounts } from "../shell/accounts.ts";
-import type { ProcessRow, ShellHost } from "../shell/world.ts";
+import { Accounts } from "../accounts.ts";
+import type { ProcessRow, ShellHost } from "../world.ts";
 import { BANNER } from "./log.ts";
 import { asUuid, DISK, idOf, RELEASE } from "./machine.ts";
 import { NO_SWAPS, SWAP_BYTES, usedSwaps, USUAL_SETTINGS } from "./settings.ts";
