@@ -57,9 +57,12 @@ describe("a host's address book", () => {
 });
 
 describe("the plan of addresses", () => {
+  // tests that run beside these take the lowest block that is free, also one that was released a moment ago
+  const LOW = new Set(Array.from({ length: 35 }, (_, at) => at + 1));
+
   it("gives two labs that run at once different ones, and the first its own again", async () => {
-    const first = await planAddresses(["m1", "m2"]);
-    const second = await planAddresses(["m1", "m2"]);
+    const first = await planAddresses(["m1", "m2"], [], LOW);
+    const second = await planAddresses(["m1", "m2"], [], LOW);
     const seen = [...first.hosts, ...second.hosts].map((one) => `${one.address}:${one.clientPort}`);
     expect(new Set(seen).size).toBe(4);
     first.release();
@@ -70,7 +73,7 @@ describe("the plan of addresses", () => {
     again.release();
   });
   it("goes round a port that somebody else has", async () => {
-    const plan = await planAddresses(["m1"]);
+    const plan = await planAddresses(["m1"], [], LOW);
     plan.release();
     const taken = createServer();
     await new Promise<void>((resolve) => taken.listen(plan.hosts[0]!.clientPort, plan.hosts[0]!.address, resolve));

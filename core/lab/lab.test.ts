@@ -30,6 +30,9 @@ function newFolder(): string {
   return folder;
 }
 
+/** Tests that run beside these take the lowest block of addresses that is free, also one that was released a moment ago: these have the last. */
+const OTHER_BLOCKS = new Set(Array.from({ length: 39 }, (_, at) => at + 1));
+
 async function make(folder = newFolder(), autoReady = true, clock: Clock = nodeClock) {
   const members = fakeMembers(autoReady);
   const lab = await createLab({
@@ -41,6 +44,7 @@ async function make(folder = newFolder(), autoReady = true, clock: Clock = nodeC
     spawnMember: members.spawn,
     etcdProgram: "/nowhere/etcd",
     programs: {},
+    otherBlocks: OTHER_BLOCKS,
   });
   open.push(lab);
   return { lab, members: members.started, folder };

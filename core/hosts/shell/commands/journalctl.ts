@@ -70,7 +70,7 @@ function withBoot(argv: readonly string[]): string[] {
 
 /** `-n` alone means ten lines. */
 const withCount = (word: string, at: number, all: readonly string[]): string =>
-  /^-[a-z]*n$/.test(word) && !/^-[a-z]*[ugot]/.test(word) && !/^(\d+|all)$/.test(all[at + 1] ?? "") ? `${word}${TAIL}` : word;
+  /^-[a-z]*n$/.test(word) && !/^-[a-z]*[ugot]/.test(word) && !/^(\+?\d+|all)$/.test(all[at + 1] ?? "") ? `${word}${TAIL}` : word;
 
 /** Capitals count where the pattern has one. @returns undefined where it is none */
 function grepped(pattern: string): RegExp | undefined {
@@ -119,7 +119,8 @@ const journalctl: ShellCommand = async (io, shell) => {
   const units = (options.has("dmesg") ? [KERNEL] : options.values("unit")).map(unitPattern);
   const tags = options.values("identifier");
   const follow = options.has("follow");
-  const fields = options.words.map((word) => word.split(/=(.*)/s) as [name: string, value?: string]);
+  // a path means what that program has said
+  const fields = options.words.map((word) => word.replace(/^\/(.*\/)?/, "_COMM=").split(/=(.*)/s) as [name: string, value?: string]);
   const pattern = grepped(options.value("grep") ?? "");
   const unread = fields.find(([, value]) => value === undefined)?.[0];
   if (pattern === undefined || unread !== undefined) {

@@ -57,6 +57,6 @@ export const commands: Commands = {
   swapon: tool("swapon", "a,all s,summary show:: noheadings v,verbose", swapon),
   swapoff: tool("swapoff", "a,all v,verbose", swapoff),
   sysctl: tool("sysctl", "a,A,all e,ignore n,values p,f,load:: q,quiet w,write system", sysctl),
-  modprobe: tool("modprobe", "a,all q,quiet v,verbose n,dry-run", modprobe),
+  modprobe: tool("modprobe", "a,all q,quiet v,verbose n,dry-run r,remove", modprobe),
   lsmod: tool("lsmod", "", lsmod),
 };

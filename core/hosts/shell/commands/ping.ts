@@ -96,4 +96,4 @@ async function ping(call: Tool): Promise<number> {
   return Number(times.length === 0 || (deadline > 0 && count < Infinity && times.length - doubles < count));
 }
 
-export const commands: Commands = { ping: tool("ping", "c: i: W: w: s: I: t: n q 4", ping) };
+export const commands: Commands = { ping: tool("ping", "c: i: W: w: s: I: t: M: n q v 4", ping) };

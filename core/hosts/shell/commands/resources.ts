@@ -3,10 +3,11 @@ import { freemem, totalmem } from "node:os";
 import { BUILD, MACHINE, RELEASE } from "../kernel/machine.ts";
 import { SWAP_BYTES, usedSwaps } from "../kernel/settings.ts";
 import type { Commands } from "./command.ts";
-import { type Tool, tool } from "./tool.ts";
+import { pause } from "../../../ground/platform/pause.ts";
+import { Refusal, type Tool, tool } from "./tool.ts";
 
 const POWERS: Readonly<Record<string, number>> = { b: 0, k: 1, m: 2, g: 3, kilo: 1, mega: 2, giga: 3 };
-const FREE = "b,bytes k,kibi m,mebi g,gibi kilo mega giga h,human si t,total";
+const FREE = "b,bytes k,kibi m,mebi g,gibi kilo mega giga h,human si t,total w,wide s,seconds: c,count:";
 
 /** In three digits at most, with a decimal where there is room. */
 function human(bytes: number, base: number): string {
@@ -15,16 +16,27 @@ function human(bytes: number, base: number): string {
   return `${power > 0 && value < 9.95 ? value.toFixed(1) : Math.floor(value)}${"BKMGT"[power]!}${power > 0 && base === 1024 ? "i" : ""}`;
 }
 
-function free(call: Tool): void {
+function memoryTable(call: Tool): void {
   const unit = call.last(...Object.keys(POWERS)) ?? "k";
   const base = call.has("si") || unit.length > 1 ? 1000 : 1024;
   const shown = (bytes: number): string => (call.has("h") ? human(bytes, base) : String(Math.floor(bytes / base ** POWERS[unit]!)));
   const line = (title: string, cells: readonly string[]): void => call.write(`${title.padEnd(8)}${cells.map((cell) => ` ${cell.padStart(11)}`).join("")}\n`);
   const [total, left, swap] = [totalmem(), freemem(), usedSwaps(call.shell.host.files).length * SWAP_BYTES];
-  line("", ["total", "used", "free", "shared", "buff/cache", "available"]);
-  line("Mem:", [total, total - left, left, 0, 0, left].map(shown));
+  line("", ["total", "used", "free", "shared", ...(call.has("w") ? ["buffers", "cache"] : ["buff/cache"]), "available"]);
+  line("Mem:", [total, total - left, left, 0, 0, ...(call.has("w") ? [0] : []), left].map(shown));
   line("Swap:", [swap, 0, swap].map(shown));
   if (call.has("t")) line("Total:", [total + swap, total - left, left + swap].map(shown));
+}
+
+async function free(call: Tool): Promise<void> {
+  const [seconds, count] = [Number(call.value("s") ?? 1), Number(call.value("c") ?? (call.has("s") ? Infinity : 1))];
+  if (!(seconds > 0 && count >= 1)) throw new Refusal("seconds and count must be positive numbers");
+  for (let done = 1; !call.io.signal.aborted; done++) {
+    memoryTable(call);
+    if (done >= count) return;
+    call.write("\n");
+    await pause(seconds * 1000, call.io.signal);
+  }
 }
 
 const UNAME = "a,all s,kernel-name n,nodename r,kernel-release v,kernel-version m,machine p,processor i,hardware-platform o,operating-system";

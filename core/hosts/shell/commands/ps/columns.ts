@@ -1,7 +1,7 @@
 /** What ps can tell of a process, by the names that -o and --sort take. */
 import { totalmem } from "node:os";
 import { formatted } from "../../../../programs/dates/format.ts";
-import { programName, type Usage } from "../../kernel/usage.ts";
+import { PAGE_BYTES, programName, type Usage } from "../../kernel/usage.ts";
 import type { ProcessRow } from "../../world.ts";
 
 export interface Listed extends ProcessRow, Usage {
@@ -82,6 +82,13 @@ export const COLUMNS: Readonly<Record<string, Column>> = {
   rss: { title: "RSS", width: 5, of: (row) => Math.floor(row.residentBytes / 1024) },
   vsz: { title: "VSZ", width: 6, of: (row) => Math.floor(row.virtualBytes / 1024) },
   nlwp: { title: "NLWP", width: 4, of: (row) => row.threads },
+  sz: { title: "SZ", width: 5, of: (row) => Math.floor(row.virtualBytes / PAGE_BYTES) },
+  // as of any ordinary process: scripts count the columns
+  f: { title: "F", width: 1, of: () => 0 },
+  opri: { title: "PRI", width: 3, of: () => 80 },
+  psr: { title: "PSR", width: 3, of: () => 0 },
+  addr: { title: "ADDR", width: 4, text: true, of: () => "-" },
+  wchan: { title: "WCHAN", width: 6, text: true, of: () => "-" },
   ni: nice,
   nice,
 };

@@ -7,7 +7,7 @@ import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { Refusal } from "../tool.ts";
 import { type Column, COLUMNS, type Listed } from "./columns.ts";
 
-const OPTIONS = "e,A a x f w H,forest o,format: p,q,pid: ppid: C: u,U,user: sort: no-headers,no-heading,no-header bsd user-form";
+const OPTIONS = "e,A a x f F l w cols,columns,width: H,forest o,format: p,q,pid: ppid: C: u,U,user: sort: no-headers,no-heading,no-header bsd user-form";
 
 /** `aux`, `axo pid`: letters without a dash, as the options that mean the same. Scripts write `-aux` too. */
 function fromBsd(word: string): string[] {
@@ -19,7 +19,8 @@ function fromBsd(word: string): string[] {
 
 function optionsOf(argv: readonly string[]): Arguments {
   const words: string[] = [];
-  for (const word of argv) words.push(...(/^-[a-zA-Z]*[opqCuU]$|^--(format|p?pid|user|sort)$/.test(words.at(-1) ?? "") ? [word] : fromBsd(word)));
+  for (const word of argv)
+    words.push(...(/^-[a-zA-Z]*[opqCuU]$|^--(format|p?pid|user|sort|cols|columns|width)$/.test(words.at(-1) ?? "") ? [word] : fromBsd(word)));
   const options = new Arguments(words, OPTIONS);
   const wrong = options.unknown ?? options.incomplete ?? options.words[0];
   if (wrong !== undefined) throw new Refusal(`${wrong} is no option of the lab's ps, or lacks its value`);
@@ -69,6 +70,9 @@ function sorted(rows: readonly Listed[], keys: readonly string[]): Listed[] {
 
 function usualColumns(options: Arguments): string {
   if (options.has("user-form")) return "user pid %cpu %mem vsz rss tname stat start_time bsdtime args";
+  if (options.has("F")) return "user=UID pid ppid c sz rss psr stime tname time cmd";
+  if (options.has("l") && options.has("f")) return "f s user=UID pid ppid c opri ni addr sz wchan stime tname time cmd";
+  if (options.has("l")) return "f s uid pid ppid c opri ni addr sz wchan tname time ucmd";
   if (options.has("f")) return "user=UID pid ppid c stime tname time cmd";
   return options.has("bsd") ? "pid tname stat bsdtime args" : "pid tname time ucmd";
 }
