@@ -46,6 +46,13 @@ export class Search {
   }
 }
 
+/** Lines of what is no text end at its zeros, too. Byte by byte: etcd's log has 64 million, and to replace them in a text takes half a minute. */
+function withZerosAsEnds(block: Buffer): Buffer {
+  const copy = Buffer.from(block);
+  for (let at = 0; at < copy.length; at++) if (copy[at] === 0) copy[at] = 0x0a;
+  return copy;
+}
+
 type Show = (line: Line, selected: boolean) => void;
 
 class FileSearch {
@@ -79,8 +86,7 @@ class FileSearch {
       if (options.binary === "without-match") return block.subarray(block.length);
       this.isBinary = true;
     }
-    // lines of what is no text end at its zeros, too
-    const text = this.isBinary ? textOf(block).replaceAll("\0", "\n") : textOf(block);
+    const text = textOf(this.isBinary ? withZerosAsEnds(block) : block);
     const isShown = options.shows === "lines" && !this.isBinary;
     const isEnough = options.shows !== "count" && !isShown;
     const hasContext = isShown && !options.onlyMatching && (options.before ?? 0) + (options.after ?? 0) > 0;

@@ -101,6 +101,7 @@ describe("no option is passed over", () => {
   it.each([
     ["logger -p local0.err -t a bad; logger -t b Good; journalctl -p err -o cat; journalctl SYSLOG_IDENTIFIER=b -o cat", "bad\nGood\n"],
     ["logger one; logger Two; logger three; journalctl -g '^(one|two)$' -o cat; journalctl -qg One; journalctl -n -o cat | wc -l", "one\nTwo\n3\n"],
+    ["watch -g -n 0.01 'echo >> seen; [ $(wc -l < seen) -lt 3 ] && echo no || echo yes'; echo $?", "no\nyes\n0\n"],
     ["journalctl etcd; logger -p loud a", "Failed to add match 'etcd': Invalid argument\nlogger: unknown priority name: loud\n"],
     ["systemctl stop 'kube-*'; systemctl is-active etcd kube-apiserver; systemctl restart 'none*'; echo $?", "active\ninactive\n0\n"],
     ["hostname -d; hostname --ip-address; getent hosts 127.0.1.2; getent ahostsv4 m2 | head -1", "127.0.1.1\n127.0.1.2       m2\n127.0.1.2       STREAM m2\n"],

@@ -4,6 +4,7 @@ import { formatted } from "../../../programs/dates/format.ts";
 import { page } from "../text-editor/pager.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
+import { pause } from "../../../ground/platform/pause.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 const WATCH = "interval,n: differences,d no-title,t exec,x color,c errexit,e chgexit,g";
@@ -16,16 +17,17 @@ const watch: ShellCommand = async (io, shell) => {
     return 1;
   }
   const line = options.has("exec") ? options.words.map(quote).join(" ") : options.words.join(" ");
+  if (options.has("chgexit")) {
+    const shown = `"$(bash -c ${quote(line)} 2>&1)"`;
+    return shell.runLine(`first=${shown}; echo "$first"; while sleep ${seconds}; now=${shown}; [ "$now" = "$first" ]; do :; done; echo "$now"`, io, {});
+  }
   while (!io.signal.aborted) {
     if (io.stdout.isTerminal) io.stdout.write("\x1b[H\x1b[2J");
     if (!options.has("no-title"))
       io.stdout.write(`Every ${seconds.toFixed(1)}s: ${line}    ${shell.host.name}: ${formatted("%a %b %e %T %Y", new Date())}\n\n`);
     const code = await shell.runLine(line, io, {});
     if (code !== 0 && options.has("errexit")) return 8;
-    await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, seconds * 1000);
-      io.signal.addEventListener("abort", () => (clearTimeout(timer), resolve()), { once: true });
-    });
+    await pause(seconds * 1000, io.signal);
   }
   return 130;
 };
