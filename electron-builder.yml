@@ -15,6 +15,7 @@ afterPack: tools/installers/commands.mjs
 # Everything of node_modules is bundled into dist.
 files:
   - dist/electron/main.mjs
+  - dist/electron/app.mjs
   - dist/electron/preload.cjs
   - package.json
   - "!node_modules/**"

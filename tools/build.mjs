@@ -113,7 +113,7 @@ async function buildElectron() {
   const shared = { ...common, external: ["electron", ...OPTIONAL] };
   await build({
     ...shared,
-    entryPoints: [join(project, "electron/main.ts")],
+    entryPoints: { app: join(project, "electron/main.ts") },
     outdir: join(dist, "electron"),
     outExtension: { ".js": ".mjs" },
     format: "esm",
@@ -121,6 +121,8 @@ async function buildElectron() {
     sourcesContent: false,
     banner: { js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);' },
   });
+  // npm packs the file that `main` names, whatever `files` says, and the npm package has no use for the desktop app
+  writeFileSync(join(dist, "electron/main.mjs"), 'import "./app.mjs";\n');
   // a sandboxed preload must be one CommonJS file, and a command starts sooner as one
   for (const name of ["preload", "command"])
     await build({ ...shared, entryPoints: [join(project, `electron/${name}.ts`)], outfile: join(dist, `electron/${name}.cjs`), format: "cjs" });
