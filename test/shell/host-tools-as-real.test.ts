@@ -101,7 +101,7 @@ describe.skipIf(lacks("nc -h"))("nc and /dev/tcp (apt-get install netcat-openbsd
 describe.skipIf(lacks("ps -V && free -V"))("ps and free (apt-get install procps)", () => {
   const job = "sleep 60 & job=$!; until ps -p $job -o args= | grep -q ^sleep; do :; done";
   it.each([
-    "for form in '' -f u axw -e aux -ef -aux -F -l -lf; do ps $form -p $job | head -1 | xargs; done; ps $job | head -1 | xargs",
+    "for form in '' -f u axw -e aux -ef -aux -F -l -lf -L -Lf -j -jf; do ps $form -p $job | head -1 | xargs; done; ps $job | head -1 | xargs",
     "ps -p $job -o pid= | xargs | grep -cx $job; ps -p$job -o comm=,args= | xargs; ps -o comm,nlwp -p $job | xargs",
     'ps -p $job --no-headers -o comm; ps h -o comm $job; ps -fp $job | wc -l; ps axo pid,comm | grep -c "^ *$job sleep"',
     "ps -p $$ > /dev/null; echo $?; ps -p 4000000 | wc -l; ps -p 4000000 > /dev/null; echo $?; ps -p x 2>&1 | head -1",

@@ -73,6 +73,11 @@ describe("a link", () => {
     expect(await said("ping -c 1 m3 | grep -o 'DUP!\\|.*loss'")).toBe("DUP!\n1 packets transmitted, 1 received, +1 duplicates, 0% packet loss\n");
   });
 
+  it("is watched with the time of each line, and with what is still unanswered", async () => {
+    world.faults.link("m1", "m2", "loss", 1);
+    expect(await said("ping -D -O -c 2 -i 0.01 -W 0.01 m2 | grep icmp_seq")).toMatch(/^\[\d+\.\d{6}\] no answer yet for icmp_seq=1\n$/);
+  });
+
   it("that is cut lets ping and nc wait in vain", async () => {
     world.faults.link("m2", "m1", "cut", 0);
     expect(await said("ping -w 0.1 m2 > /dev/null; echo $?; nc -zv -w 0.1 m2 2380")).toBe(

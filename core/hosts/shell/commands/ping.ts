@@ -55,9 +55,9 @@ async function ping(call: Tool): Promise<number> {
 
   const end = new AbortController();
   const signal = AbortSignal.any([io.signal, end.signal]);
-  const tell = (line: string): void => void (call.has("q") || io.stdout.write(`${line}\n`));
+  const tell = (line: string): void => void (call.has("q") || io.stdout.write(`${call.has("D") ? `[${(Date.now() / 1000).toFixed(6)}] ` : ""}${line}\n`));
   const times: number[] = [];
-  let [sent, doubles, errors, slowest, sending] = [0, 0, 0, 0, 0];
+  let [sent, doubles, errors, slowest, sending, answered] = [0, 0, 0, 0, 0, 0];
   const send = async (sequence: number): Promise<void> => {
     if (target.off === true) {
       // nobody answers who has this address, as its neighbour finds out
@@ -70,6 +70,7 @@ async function ping(call: Tool): Promise<number> {
         if (signal.aborted) return;
         const ms = answer + longer;
         times.push(ms);
+        answered = Math.max(answered, sequence);
         slowest = Math.max(slowest, ms);
         if (copy > 0) doubles++;
         const time = ms.toFixed(ms < 1 ? 3 : ms < 10 ? 2 : ms < 100 ? 1 : 0);
@@ -85,6 +86,7 @@ async function ping(call: Tool): Promise<number> {
   // with a deadline it goes on until so many are answered
   while (!signal.aborted && (sent < count || deadline > 0)) {
     sending = performance.now() - started;
+    if (call.has("O") && sent > 0 && answered < sent) tell(`no answer yet for icmp_seq=${sent}`);
     void send(++sent);
     if (sent < count || deadline > 0) await pause(interval, signal);
   }
@@ -96,4 +98,4 @@ async function ping(call: Tool): Promise<number> {
   return Number(times.length === 0 || (deadline > 0 && count < Infinity && times.length - doubles < count));
 }
 
-export const commands: Commands = { ping: tool("ping", "c: i: W: w: s: I: t: M: n q v 4", ping) };
+export const commands: Commands = { ping: tool("ping", "c: i: W: w: s: I: t: M: n q v D O 4", ping) };

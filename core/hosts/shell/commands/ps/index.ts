@@ -7,7 +7,7 @@ import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { Refusal } from "../tool.ts";
 import { type Column, COLUMNS, type Listed } from "./columns.ts";
 
-const OPTIONS = "e,A a x f F l w cols,columns,width: H,forest o,format: p,q,pid: ppid: C: u,U,user: sort: no-headers,no-heading,no-header bsd user-form";
+const OPTIONS = "e,A a x f F l L j w cols,columns,width: H,forest o,format: p,q,pid: ppid: C: u,U,user: sort: no-headers,no-heading,no-header bsd user-form";
 
 /** `aux`, `axo pid`: letters without a dash, as the options that mean the same. Scripts write `-aux` too. */
 function fromBsd(word: string): string[] {
@@ -73,6 +73,9 @@ function usualColumns(options: Arguments): string {
   if (options.has("F")) return "user=UID pid ppid c sz rss psr stime tname time cmd";
   if (options.has("l") && options.has("f")) return "f s user=UID pid ppid c opri ni addr sz wchan stime tname time cmd";
   if (options.has("l")) return "f s uid pid ppid c opri ni addr sz wchan tname time ucmd";
+  // of a process's threads the first one is listed
+  if (options.has("L")) return options.has("f") ? "user=UID pid ppid pid=LWP c nlwp stime tname time cmd" : "pid pid=LWP tname time ucmd";
+  if (options.has("j")) return options.has("f") ? "user=UID pid ppid pid=PGID pid=SID c stime tname time cmd" : "pid pid=PGID pid=SID tname time ucmd";
   if (options.has("f")) return "user=UID pid ppid c stime tname time cmd";
   return options.has("bsd") ? "pid tname stat bsdtime args" : "pid tname time ucmd";
 }
