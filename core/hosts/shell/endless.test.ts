@@ -46,8 +46,9 @@ describe("Ctrl-C ends without a word, and without a result of half the input", (
     expect(await interrupted(line)).toEqual({ code: 130, out: "", err: "" });
   });
 
-  it("dd tells how far it came", async () => {
-    const { code, err } = await interrupted("dd if=/dev/zero of=begun bs=1", () => runLines(world, "until [ -s begun ]; do sleep 0.01; done; rm begun"));
+  // again and again, since it is chance whether the signal finds it reading or writing
+  it.each(["dd if=/dev/zero bs=1", "dd </dev/zero bs=1", "yes | dd bs=1"])("%s tells how far it came", { repeats: 9 }, async (copy) => {
+    const { code, err } = await interrupted(`${copy} of=begun`, () => runLines(world, "until [ -s begun ]; do sleep 0.01; done; rm begun"));
     expect([code, err]).toEqual([130, expect.stringMatching(/^\d+\+0 records in\n\d+\+0 records out\n\d+ bytes \(.*\) copied, /)]);
   });
 

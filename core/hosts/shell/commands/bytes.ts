@@ -69,7 +69,8 @@ const dd: ShellCommand = async (io, shell) => {
   } finally {
     if (target !== undefined) closeSync(target);
   }
-  if (given.get("status") !== "none") io.stderr.write(report(total, bs, (Date.now() - started) / 1000 || 0.001));
+  // as bytes: after a signal, text counts as a complaint about it and is not shown
+  if (given.get("status") !== "none") io.stderr.write(Buffer.from(report(total, bs, (Date.now() - started) / 1000 || 0.001)));
   return code;
 };
 
