@@ -42,7 +42,13 @@ describe.skipIf(lacks("fio --version"))("fio (apt-get install fio)", () => {
 });
 
 describe.skipIf(lacks("ping -V && ping -c1 127.0.0.1"))("ping (apt-get install iputils-ping)", () => {
-  it.each(["ping -c 2 -i 0.2 127.0.0.1", "ping -qc1 -s 100 localhost -4", "ping -c 0 localhost 2>&1", "ping -c x localhost 2>&1"])("%s", async (line) => {
+  it.each([
+    "ping -c 2 -i 0.2 127.0.0.1",
+    "ping -qc1 -s 100 localhost -4",
+    "ping -qc1 -Q 0x10 -U 127.0.0.1",
+    "ping -c 0 localhost 2>&1",
+    "ping -c x localhost 2>&1",
+  ])("%s", async (line) => {
     const form = (text: string): string => text.replace(/(?<=time[= ]| = |\/)\d[\d.]*/g, "N");
     expect(form(await own(`${line}; echo $?`))).toBe(form(real(`${line}; echo $?`)));
   });
@@ -64,6 +70,8 @@ describe.skipIf(lacks("ss -V && netstat -V && fuser -V"))("sockets (apt-get inst
         `ss -tulpn sport = :${port} | awk 'NR > 1 {print $1, $2, $5, $6}'`,
         `ss -Htn state established '( dport = :${port} )' | awk '{print $3, $4}'`,
         `ss -Htan src ${host.address}:${port} | awk '{print $1, $5}'; ss -Hun sport = :${port}`,
+        `ss -HOtlnim sport = :${port} | awk '{print $1, $4}'; ss -Hln -A tcp sport = :${port} | wc -l; ss -Hlnw sport = :${port}; ss -Hln -A udp sport = :${port}`,
+        `netstat --inet --programs --numeric-ports -lt | grep -c :${port}; netstat -ln -A inet6 | grep -c :${port}`,
         `ss -Htnp dport = :${port} | grep -o 'pid=.*'`,
         `netstat -tan | grep -e Proto -e Active -e :${port} | sort; netstat -lnt | grep -c :${port}; netstat -tn | head -1`,
         `fuser ${port}/tcp 2> /dev/null; fuser -s -n tcp ${port}; echo " $?"`,
@@ -102,6 +110,9 @@ describe.skipIf(lacks("ps -V && free -V"))("ps and free (apt-get install procps)
   const job = "sleep 60 & job=$!; until ps -p $job -o args= | grep -q ^sleep; do :; done";
   it.each([
     "for form in '' -f u axw -e aux -ef -aux -F -l -lf -L -Lf -j -jf; do ps $form -p $job | head -1 | xargs; done; ps $job | head -1 | xargs",
+    "for form in -T -Tf -m -M Z -c -cf -ly -P -Pf '-O user' c l j auxc '--headers --rows 50'; do ps $form -p $job | head -1 | xargs; done",
+    'ps ch -o args $job; ps -N -p $job -o pid= | grep -cx " *$job"; ps -G $(id -g) -o pid= | grep -cx " *$job"; ps axk -pid -o pid= | tail -1 | xargs',
+    "free -l | cut -c1-6; free --tera --si | awk '/Mem/ {print $2}'; free -V | wc -l; nice --version | grep -c ^nice",
     "ps -p $job -o pid= | xargs | grep -cx $job; ps -p$job -o comm=,args= | xargs; ps -o comm,nlwp -p $job | xargs",
     'ps -p $job --no-headers -o comm; ps h -o comm $job; ps -fp $job | wc -l; ps axo pid,comm | grep -c "^ *$job sleep"',
     "ps -p $$ > /dev/null; echo $?; ps -p 4000000 | wc -l; ps -p 4000000 > /dev/null; echo $?; ps -p x 2>&1 | head -1",

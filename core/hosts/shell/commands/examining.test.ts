@@ -103,6 +103,11 @@ describe("no option is passed over", () => {
     expect(await said(`for name in ${names.join(" ")}; do timeout 20 $name --frob-nicate > /dev/null 2>&1 && echo $name; done < /dev/null`)).toBe("");
   });
 
+  it("ps e shows the variables of a process to its user and to root", async () => {
+    world.host("m1")!.processes = () => [{ pid: 100, user: "root", state: "S", startedAt: 0, command: "/bin/etcd -x", environment: { ETCD_NAME: "m1" } }];
+    expect(await said("ps ewwh -o args 100; useradd jane; su jane -c 'ps ech -o args 100'")).toBe("/bin/etcd -x ETCD_NAME=m1\netcd\n");
+  });
+
   it.each([
     ["logger -p local0.err -t a bad; logger -t b Good; journalctl -p err -o cat; journalctl SYSLOG_IDENTIFIER=b -o cat", "bad\nGood\n"],
     ["logger one; logger Two; logger three; journalctl -g '^(one|two)$' -o cat; journalctl -qg One; journalctl -n -o cat | wc -l", "one\nTwo\n3\n"],
@@ -114,6 +119,8 @@ describe("no option is passed over", () => {
       "sysctl -w no.such=1; sysctl -w kernel.panic=10; sysctl net.bridge | wc -l",
       "sysctl: cannot stat /proc/sys/no/such: No such file or directory\nkernel.panic = 10\n2\n",
     ],
+    ["sysctl -N vm.swappiness; sysctl -a -r swappi; sysctl -b vm.swappiness", "vm.swappiness\nvm.swappiness = 60\n60"],
+    ["ping -f -c 50 m2 | grep -o '.* received'; ping -Ac3 m2 | grep -c ttl", "50 packets transmitted, 50 received\n3\n"],
     ["timedatectl show -p NTPSynchronized --value; df -t xfs; groups root", "yes\ndf: no file systems processed\nroot : root\n"],
     ["ps -C etcd -o pid --no-headers; ps -u nobody | wc -l; ps | grep -c etcd$; top -bn1 -u nobody | grep -c root", "    100\n1\n0\n0\n"],
   ])("%s", async (line, out) => expect(await said(line)).toBe(out));

@@ -1,6 +1,6 @@
 /** swapon, swapoff, sysctl, modprobe and lsmod. */
 import { MODULES } from "../kernel/proc-files.ts";
-import { applySetting, linesIn, listedSwaps, settingFiles, settingPath, usedSwaps, useSwaps, USUAL_SETTINGS } from "../kernel/settings.ts";
+import { applySetting, linesIn, listedSwaps, settingFiles, settingPath, SWAP_BYTES, usedSwaps, useSwaps, USUAL_SETTINGS } from "../kernel/settings.ts";
 import type { Commands } from "./command.ts";
 import { statOf } from "./own-path.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
@@ -10,7 +10,7 @@ function swapon(call: Tool): void {
   const used = usedSwaps(files);
   if (call.has("a") || call.words.length > 0) return useSwaps(files, new Set([...used, ...(call.has("a") ? listedSwaps(files) : call.words)]));
   if (used.length > 0 && !call.has("noheadings")) call.write("NAME      TYPE SIZE USED PRIO\n");
-  for (const name of used) call.io.stdout.write(`${name} file   2G   0B   -2\n`);
+  for (const name of used) call.io.stdout.write(`${name} file ${call.has("bytes") ? `${SWAP_BYTES} 0` : "  2G   0B"}   -2\n`);
 }
 
 function swapoff(call: Tool): void {
@@ -33,13 +33,24 @@ function asked(call: Tool): string[] {
   return words.flatMap((word) => (known.some((name) => name.startsWith(`${word}.`)) ? known.filter((name) => name.startsWith(`${word}.`)) : word));
 }
 
+function patternOf(text = ""): RegExp {
+  try {
+    return new RegExp(text);
+  } catch {
+    throw new Refusal(`bad pattern "${text}"`);
+  }
+}
+
 function sysctl(call: Tool): void {
   const { files } = call.shell.host;
+  const pattern = patternOf(call.value("r"));
+  const shown = (name: string, value: string): string => (call.has("b") ? value : `${call.has("N") ? name : call.has("n") ? value : `${name} = ${value}`}\n`);
   for (const line of asked(call)) {
+    if (!pattern.test(line.split("=")[0]!.trim())) continue;
     const name = applySetting(files, line);
     const [now] = linesIn(files, settingPath(name));
     if (now === undefined && !call.has("e")) call.fail(`cannot stat ${settingPath(name)}: No such file or directory`);
-    else if (now !== undefined && !call.has("q")) call.io.stdout.write(call.has("n") ? `${now}\n` : `${name} = ${now}\n`);
+    else if (now !== undefined && !call.has("q")) call.io.stdout.write(shown(name, now));
   }
 }
 
@@ -54,9 +65,13 @@ function lsmod(call: Tool): void {
 }
 
 export const commands: Commands = {
-  swapon: tool("swapon", "a,all s,summary show:: noheadings v,verbose", swapon),
+  swapon: tool("swapon", "a,all s,summary show:: noheadings raw bytes e,ifexists d,discard:: f,fixpgsz o,options: p,priority: v,verbose version,V", swapon),
   swapoff: tool("swapoff", "a,all v,verbose", swapoff),
-  sysctl: tool("sysctl", "a,A,all e,ignore n,values p,f,load:: q,quiet w,write system", sysctl),
-  modprobe: tool("modprobe", "a,all q,quiet v,verbose n,dry-run r,remove", modprobe),
+  sysctl: tool("sysctl", "a,A,X,all e,ignore n,values N,names b,binary r,pattern: p,f,load:: q,quiet w,write system o x deprecated version,V", sysctl),
+  modprobe: tool(
+    "modprobe",
+    "a,all q,quiet v,verbose n,dry-run,show r,remove b,use-blacklist f,force i,ignore-install s,syslog first-time version,V",
+    modprobe,
+  ),
   lsmod: tool("lsmod", "", lsmod),
 };

@@ -63,13 +63,13 @@ function sync(call: Tool): void {
 function hostname(call: Tool): void {
   const { name, address } = call.shell.host;
   if (call.words.length > 0 && call.words[0] !== name) call.fail(`the lab and its members know this host as ${name}: it keeps that name`);
-  else if (call.words.length === 0 && !call.has("d")) call.write(`${call.has("i") || call.has("I") ? address : name}\n`);
+  else if (call.words.length === 0 && !(call.has("d") || call.has("a"))) call.write(`${call.has("i") || call.has("I") ? address : name}\n`);
 }
 
 export const commands: Commands = {
-  hostname: tool("hostname", "s,short f,fqdn,long A,all-fqdns d,domain i,ip-address I,all-ip-addresses", hostname),
+  hostname: tool("hostname", "s,short f,fqdn,long A,all-fqdns d,domain a,alias b,boot i,ip-address I,all-ip-addresses version,V", hostname),
   sync: tool("sync", "d,data f,file-system", sync),
-  clear: tool("clear", "x T:", (call) => call.write(`\x1b[H\x1b[2J${call.has("x") ? "" : "\x1b[3J"}`)),
+  clear: tool("clear", "x T: version,V", (call) => call.write(`\x1b[H\x1b[2J${call.has("x") ? "" : "\x1b[3J"}`)),
   history,
   getconf: tool("getconf", "", getconf, 2),
   tty: tool("tty", "s,silent,quiet", tty, 2),

@@ -10,6 +10,8 @@ const LINGER_SECONDS = 10;
 const INTERVAL_MS_MIN = 2;
 const HEADER_BYTES = 8;
 const IP_BYTES = 20;
+/** They say which way a packet takes and what it holds: between two hosts of a lab there is one way, for all packets. */
+const WITHOUT_EFFECT = "4 I: t: M: Q: m: p: S: l: a b B d L r U v";
 
 function numberOf(call: Tool, option: string, usual: number): number {
   const text = call.value(option);
@@ -49,13 +51,17 @@ async function ping(call: Tool): Promise<number> {
   }
   const [count, size, deadline] = [numberOf(call, "c", Infinity), numberOf(call, "s", 56), numberOf(call, "w", 0) * 1000];
   if (count < 1) throw new Refusal(`invalid argument: '${count}': out of range: 1 <= value <= 9223372036854775807`);
-  const [interval, linger] = [Math.max(INTERVAL_MS_MIN, numberOf(call, "i", 1) * 1000), numberOf(call, "W", LINGER_SECONDS) * 1000];
+  const [interval, linger] = [
+    Math.max(INTERVAL_MS_MIN, numberOf(call, "i", call.has("f") || call.has("A") ? 0 : 1) * 1000),
+    numberOf(call, "W", LINGER_SECONDS) * 1000,
+  ];
   const address = isLoopback ? "127.0.0.1" : target.address;
   const from = call.has("n") || name === address ? address : `${isLoopback ? name : target.name} (${address})`;
 
   const end = new AbortController();
   const signal = AbortSignal.any([io.signal, end.signal]);
-  const tell = (line: string): void => void (call.has("q") || io.stdout.write(`${call.has("D") ? `[${(Date.now() / 1000).toFixed(6)}] ` : ""}${line}\n`));
+  const tell = (line: string): void =>
+    void (call.has("q") || call.has("f") || io.stdout.write(`${call.has("D") ? `[${(Date.now() / 1000).toFixed(6)}] ` : ""}${line}\n`));
   const times: number[] = [];
   let [sent, doubles, errors, slowest, sending, answered] = [0, 0, 0, 0, 0, 0];
   const send = async (sequence: number): Promise<void> => {
@@ -98,4 +104,4 @@ async function ping(call: Tool): Promise<number> {
   return Number(times.length === 0 || (deadline > 0 && count < Infinity && times.length - doubles < count));
 }
 
-export const commands: Commands = { ping: tool("ping", "c: i: W: w: s: I: t: M: n q v D O 4", ping) };
+export const commands: Commands = { ping: tool("ping", `c: i: W: w: s: n q D O f A version,V ${WITHOUT_EFFECT}`, ping) };

@@ -64,6 +64,6 @@ export const commands: Commands = {
   poweroff: command("poweroff", false),
   halt: command("halt", false),
   shutdown: tool("shutdown", "r,reboot h H,halt P,poweroff c no-wall", shutdown),
-  uptime: tool("uptime", "p,pretty s,since", uptime),
+  uptime: tool("uptime", "p,pretty s,since version,V", uptime),
   dmesg: tool("dmesg", "T,ctime t,notime k,kernel H,human P,nopager L,color::", dmesg),
 };

@@ -6,6 +6,7 @@ import type { Commands } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 
 const BACKLOG = 4096;
+const OTHER_KINDS = ["u", "x", "w", "S", "d", "0"];
 const SERVICES: Readonly<Record<number, string>> = { 2379: "etcd-client", 2380: "etcd-server" };
 
 interface States {
@@ -18,7 +19,9 @@ const statesOf = (call: Tool): States => ({ listening: call.has("a") || call.has
 function socketsOf(call: Tool, { listening, connected }: States): Socket[] {
   const { host, world } = call.shell;
   // all that runs here speaks TCP over IPv4
-  if (call.has("6") || (!call.has("t") && (call.has("u") || call.has("x")))) return [];
+  const named = call.values("A").flatMap((kinds) => kinds.split(","));
+  const isTcp = call.has("t") || named.some((kind) => ["tcp", "inet", "all"].includes(kind));
+  if ((call.has("6") && !call.has("4")) || (!isTcp && (named.length > 0 || OTHER_KINDS.some((kind) => call.has(kind))))) return [];
   const connections = connected ? connectionsOf(host, world) : [];
   if (connections === undefined && !listening) throw new Refusal("who is connected is known on Linux only; -l tells who listens");
   return [...(listening ? listenersOf(host) : []), ...(connections ?? [])];
@@ -44,6 +47,7 @@ const STATES: Readonly<Record<string, States>> = {
 };
 
 function ss(call: Tool): void {
+  if (call.has("i")) call.shell.remark("ss: what the kernel measures of a socket is not known here; ping tells the delay and loss of a link");
   const [, state, filter = ""] = /^(?:state\s+(\S+))?(.*)$/s.exec(call.words.join(" "))!;
   const states = state === undefined ? statesOf(call) : (STATES[state] ?? { listening: false, connected: false });
   const alternatives = (filter.trim() === "" ? [] : filter.replace(/[()]/g, " ").split(/\bor\b|\|\|/)).map((all) =>
@@ -53,7 +57,7 @@ function ss(call: Tool): void {
   const place = ({ host, port }: Address): string => `${host}:${(call.has("n") ? undefined : SERVICES[port]) ?? port}`;
   // a column that would say the same in all rows is left out
   const columns: (readonly [title: string, of: (socket: Socket) => string] | false)[] = [
-    ["t", "u", "x"].filter((kind) => call.has(kind)).length !== 1 && ["Netid", () => "tcp"],
+    ["t", "A", ...OTHER_KINDS].filter((kind) => call.has(kind)).length !== 1 && ["Netid", () => "tcp"],
     (state === undefined || state === "all" || state === "connected") && ["State", ({ peer }) => (peer === undefined ? "LISTEN" : "ESTAB")],
     ["Recv-Q", ({ received }) => String(received)],
     ["Send-Q", ({ peer, sent }) => String(peer === undefined ? BACKLOG : sent)],
@@ -89,9 +93,17 @@ function netstat(call: Tool): void {
     );
 }
 
-const BOTH = "a,all l,listening n,numeric t,tcp u,udp x,unix 4,ipv4 6,ipv6 e,extended w,raw";
+const BOTH = "a,all l,listening t,tcp u,udp x,unix w,raw S,sctp Z,context version,V";
 
 export const commands: Commands = {
-  ss: tool("ss", `${BOTH} p,processes H,no-header o,options O,oneline r,resolve`, ss),
-  netstat: tool("netstat", `${BOTH} p,program W,wide v,verbose o,timers`, netstat),
+  ss: tool(
+    "ss",
+    `${BOTH} n,numeric 4,ipv4 6,ipv6 d,dccp,M,mptcp 0,packet A,f,query,socket,family: p,processes,T,threads H,no-header i,info,m,memory e,extended o,options O,oneline r,resolve`,
+    ss,
+  ),
+  netstat: tool(
+    "netstat",
+    `${BOTH} n,numeric,numeric-hosts,numeric-ports,numeric-users 4,inet,ip 6,inet6 A,protocol: p,programs e,extend W,wide N,symbolic v,verbose o,timers`,
+    netstat,
+  ),
 };

@@ -2,11 +2,13 @@
 import { quote } from "../language/quote.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { tellsOfItself, withHelp } from "./tool.ts";
 
 /** Options are those in front of the command. */
 function starter(name: string, table: string, trouble: number, problem: (options: Arguments) => string | undefined): ShellCommand {
   return (io, shell) => {
-    const options = new Arguments(io.argv, table, 1);
+    const options = new Arguments(io.argv, withHelp(table), 1);
+    if (tellsOfItself(options, name, table, io)) return Promise.resolve(0);
     const wrong = options.misuse(name) ?? problem(options);
     if (wrong !== undefined) {
       io.stderr.write(wrong);

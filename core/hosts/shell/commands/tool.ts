@@ -16,6 +16,9 @@ const ENDLESS_BYTES = 1024 * 1024;
 /** More, each a text of its own, would not fit into the lab's memory. */
 const LINES_MAX = 10_000_000;
 
+/** A spec that names them itself has given them a letter. */
+export const withHelp = (spec: string): string => [spec, ...["help", "version"].filter((name) => !spec.includes(`${name},`))].join(" ");
+
 export class Tool extends Arguments {
   code = 0;
   readonly accounts: Accounts;
@@ -27,7 +30,7 @@ export class Tool extends Arguments {
     spec: string,
     private readonly trouble: number,
   ) {
-    super(io.argv, `${spec} help version`);
+    super(io.argv, withHelp(spec));
     if (this.problem !== undefined) throw new Refusal(this.problem, true);
     this.accounts = new Accounts(shell.host.files);
   }
@@ -141,6 +144,13 @@ function help(name: string, spec: string): string {
   return `Usage: ${name} [OPTION]... [ARGUMENT]...\n\n${options.join("")}`;
 }
 
+/** Answers --help and --version. @returns whether one of them was given */
+export function tellsOfItself(options: Arguments, name: string, spec: string, io: ProgramIo): boolean {
+  const asked = options.last("help", "version");
+  if (asked !== undefined) io.stdout.write(options.has("help") ? help(name, spec) : `${name} (Quorum Lab)\n`);
+  return asked !== undefined;
+}
+
 /**
  * @param spec as {@link Arguments} reads it
  * @param run gives an exit code where it is another than that of what went wrong
@@ -150,10 +160,7 @@ export function tool(name: string, spec: string, run: (call: Tool) => Promise<nu
   return async (io, shell) => {
     try {
       const call = new Tool(name, io, shell, spec, trouble);
-      if (call.has("help") || call.has("version")) {
-        io.stdout.write(call.has("help") ? help(name, spec) : `${name} (Quorum Lab)\n`);
-        return 0;
-      }
+      if (tellsOfItself(call, name, spec, io)) return 0;
       return (await run(call)) ?? call.code;
     } catch (error) {
       if (!(error instanceof Refusal)) throw error;

@@ -5,6 +5,8 @@ import { PAGE_BYTES, programName, type Usage } from "../../kernel/usage.ts";
 import type { ProcessRow } from "../../world.ts";
 
 export interface Listed extends ProcessRow, Usage {
+  /** with or without its arguments and variables, as was asked for */
+  readonly shownCommand: string;
   readonly uid: number;
   /** since it began */
   readonly seconds: number;
@@ -39,7 +41,7 @@ const began = (title: string, width: number, format: string): Column => ({
 });
 const share = (title: string, by: (row: Listed) => number): Column => ({ title, width: 4, of: (row) => by(row).toFixed(1), by });
 
-const args: Column = { title: "COMMAND", width: 27, text: true, of: (row) => row.command };
+const args: Column = { title: "COMMAND", width: 27, text: true, of: (row) => row.shownCommand };
 const comm: Column = { title: "COMMAND", width: 15, text: true, of: programName };
 const user: Column = { title: "USER", width: 8, text: true, of: (row) => row.user };
 const tty: Column = { title: "TT", width: 8, text: true, of: (row) => row.terminal };
@@ -86,6 +88,11 @@ export const COLUMNS: Readonly<Record<string, Column>> = {
   // as of any ordinary process: scripts count the columns
   f: { title: "F", width: 1, of: () => 0 },
   opri: { title: "PRI", width: 3, of: () => 80 },
+  pri: { title: "PRI", width: 3, of: () => 19 },
+  priority: { title: "PRI", width: 3, of: () => 20 },
+  cls: { title: "CLS", width: 3, of: () => "TS" },
+  tpgid: { title: "TPGID", width: 7, of: () => -1 },
+  label: { title: "LABEL", width: 31, text: true, of: () => "-" },
   psr: { title: "PSR", width: 3, of: () => 0 },
   addr: { title: "ADDR", width: 4, text: true, of: () => "-" },
   wchan: { title: "WCHAN", width: 6, text: true, of: () => "-" },
