@@ -1,5 +1,5 @@
 /** Amounts of CPU, memory and the like, as scheduler and admission add them up. Pure. */
-import { type KubeObject, parseQuantity, printQuantity, type Quantity } from "../schema/index.ts";
+import { parseQuantity, printQuantity, type Quantity } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
 
 export const NOTHING: Quantity = { nanos: 0n, format: "decimal" };
@@ -20,11 +20,12 @@ export const amountText = (amount: Quantity | undefined): string => printQuantit
 
 export const containersOf = (pod: unknown): JsonMap[] => [...listAt(pod, "spec.initContainers"), ...listAt(pod, "spec.containers")].filter(isMap);
 
-/** What a pod needs at its most: its containers together, or the greediest of those that run before them. */
-export function podAmount(pod: KubeObject, which: "requests" | "limits", name: string): Quantity {
+/** What a pod needs at its most: its containers together, or the greediest of those that run before them, with the sidecars that are up by then. */
+export function podAmount(pod: unknown, which: "requests" | "limits", name: string): Quantity {
   const of = (container: unknown): Quantity => amountIn(at(container, `resources.${which}`), name) ?? NOTHING;
   const first = listAt(pod, "spec.initContainers");
-  const together = sum([...listAt(pod, "spec.containers"), ...first.filter((one) => textAt(one, "restartPolicy") === "Always")].map(of));
-  const most = first.map(of).reduce((a, b) => (b.nanos > a.nanos ? b : a), together);
+  const sidecars = (before: number): unknown[] => first.slice(0, before).filter((one) => textAt(one, "restartPolicy") === "Always");
+  const together = sum([...listAt(pod, "spec.containers"), ...sidecars(first.length)].map(of));
+  const most = first.map((one, index) => sum([one, ...sidecars(index)].map(of))).reduce((a, b) => (b.nanos > a.nanos ? b : a), together);
   return sum([most, amountIn(at(pod, "spec.overhead"), name)]);
 }
