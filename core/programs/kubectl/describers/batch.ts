@@ -52,6 +52,7 @@ export const describeCronJob: Describer = async (page, info, session) => {
   const job = at(object, "spec.jobTemplate.spec");
   page.line(0, "Selector:", at(job, "selector") === undefined ? "<unset>" : selectorText(at(job, "selector")));
   counts(page, job);
+  if (at(job, "activeDeadlineSeconds") !== undefined) page.line(0, "Active Deadline Seconds:", `${textAt(job, "activeDeadlineSeconds")}s`);
   describeTemplate(page, at(job, "template"));
   const last = text("status.lastScheduleTime", "");
   page.line(0, "Last Schedule Time:", last === "" ? "<unset>" : timeText(last));

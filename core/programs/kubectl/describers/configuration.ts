@@ -1,4 +1,4 @@
-/** Namespaces, what configures pods, and who may do what. */
+/** What configures pods, and who may do what. */
 import { type Json, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
 import type { Describer } from "./page.ts";
@@ -27,32 +27,6 @@ export const describeSecret: Describer = (page, info) => {
       `${name}:`,
       name === "token" && type === "kubernetes.io/service-account-token" ? Buffer.from(textOf(value), "base64").toString() : `${bytes(value)} bytes`,
     );
-};
-
-export const describeNamespace: Describer = async (page, info, session) => {
-  const { object, name } = info;
-  page.head(info, { namespace: false });
-  page.line(0, "Status:", textAt(object, "status.phase"));
-  page.conditions(object, [
-    ["Type", "type"],
-    ["Status", "status"],
-    ["LastTransitionTime", "lastTransitionTime"],
-    ["Reason", "reason"],
-    ["Message", "message"],
-  ]);
-  const quotas = await listAll(session, await session.discovery.resolve("resourcequotas"), name);
-  page.line(0, quotas.length === 0 ? "\nNo resource quota." : "\nResource Quotas");
-  for (const quota of quotas) {
-    page.line(1, "Name:", textAt(quota, "metadata.name"));
-    const hard = byName(mapAt(quota, "status.hard"));
-    page.table(
-      1,
-      [["Resource", "Used", "Hard"], ...hard.map(([resource, most]) => [resource, textOf(mapAt(quota, "status.used")[resource]) || "0", textOf(most)])],
-      ["--------", "---", "---"],
-    );
-  }
-  const limits = await listAll(session, await session.discovery.resolve("limitranges"), name);
-  page.line(0, limits.length === 0 ? "\nNo LimitRange resource." : `\nResource Limits: ${limits.map((one) => textAt(one, "metadata.name")).join(", ")}`);
 };
 
 export const describeServiceAccount: Describer = async (page, info, session) => {

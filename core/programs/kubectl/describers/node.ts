@@ -1,33 +1,21 @@
 /** Nodes: their state, the pods on them, and what those have asked for of what there is. */
+import { amountIn, amountText, podAmount, sum } from "../../../kubernetes/server/amounts.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, StatusError } from "../failures.ts";
 import { at, type Json, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
 import { ago, type Describer, type Page, timeText } from "./page.ts";
 
-const SUFFIXES: Readonly<Record<string, number>> = { m: 1e-3, "": 1, k: 1e3, M: 1e6, G: 1e9, T: 1e12, Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40 };
-
-/** "100m" as 0.1, "1Gi" as 2^30 */
-function amountOf(text: string): number {
-  const [, value = "0", suffix = ""] = /^([\d.]+)(\w*)$/.exec(text) ?? [];
-  return Number(value) * (SUFFIXES[suffix] ?? 1);
-}
-
-/** As Kubernetes writes a sum: the largest suffix that leaves a whole number. */
-function amountText(value: number, binary: boolean): string {
-  if (value === 0) return "0";
-  if (!binary) return Number.isInteger(value) ? String(value) : `${Math.round(value * 1000)}m`;
-  const suffix = ["Ti", "Gi", "Mi", "Ki"].find((one) => Number.isInteger(value / SUFFIXES[one]!));
-  return suffix === undefined ? String(value) : `${value / SUFFIXES[suffix]!}${suffix}`;
-}
+const USUAL = ["cpu", "memory", "ephemeral-storage"];
 
 function asked(pods: readonly Json[], resource: string, which: "requests" | "limits", node: Json): string {
-  const sum = pods
-    .flatMap((pod) => mapsAt(pod, "spec.containers"))
-    .reduce((all, container) => all + amountOf(textAt(container, `resources.${which}.${resource}`) || "0"), 0);
-  const whole = amountOf(textAt(node, `status.allocatable.${resource}`) || "0");
-  return `${amountText(sum, resource !== "cpu")} (${whole === 0 ? 0 : Math.floor((sum / whole) * 100)}%)`;
+  const amount = sum(pods.map((pod) => podAmount(pod, which, resource)));
+  if (!USUAL.includes(resource) && !resource.startsWith("hugepages-")) return amountText(amount);
+  const whole = amountIn(offered(node), resource)?.nanos ?? 0n;
+  return `${amountText(amount)} (${whole === 0n ? 0 : (amount.nanos * 100n) / whole}%)`;
 }
+
+const offered = (node: Json): Json => mapAt(node, at(node, "status.allocatable") === undefined ? "status.capacity" : "status.allocatable");
 
 function podsOn(page: Page, node: Json, pods: readonly Json[]): void {
   const columns = [
@@ -49,9 +37,17 @@ function podsOn(page: Page, node: Json, pods: readonly Json[]): void {
     ]),
   ]);
   page.line(0, "Allocated resources:\n  (Total limits may be over 100 percent, i.e., overcommitted.)");
+  const others = Object.keys(offered(node))
+    .filter((name) => name !== "pods" && !USUAL.includes(name))
+    .sort();
+  const isHuge = (name: string): boolean => name.startsWith("hugepages-");
   page.table(1, [
     ["Resource", "Requests", "Limits"],
-    ...["cpu", "memory", "ephemeral-storage"].map((resource) => [resource, asked(pods, resource, "requests", node), asked(pods, resource, "limits", node)]),
+    ...[...USUAL, ...others.filter(isHuge), ...others.filter((name) => !isHuge(name))].map((resource) => [
+      resource,
+      asked(pods, resource, "requests", node),
+      asked(pods, resource, "limits", node),
+    ]),
   ]);
 }
 
@@ -72,10 +68,8 @@ const ROLE = "node-role.kubernetes.io/";
 export const describeNode: Describer = async (page, info, session) => {
   const { object: node, name } = info;
   const { labels = {}, annotations, creationTimestamp } = node.metadata;
-  const roles = Object.keys(labels)
-    .filter((label) => label.startsWith(ROLE))
-    .map((label) => label.slice(ROLE.length))
-    .sort();
+  const named = Object.keys(labels).flatMap((label) => (label.startsWith(ROLE) ? label.slice(ROLE.length) : []));
+  const roles = [...new Set([...named, labels["kubernetes.io/role"] ?? ""])].filter(Boolean).sort();
   page.line(0, "Name:", name);
   page.line(0, "Roles:", roles.join(",") || "<none>");
   page.labels("Labels", labels);
@@ -101,19 +95,7 @@ export const describeNode: Describer = async (page, info, session) => {
     if (!(error instanceof StatusError)) throw error;
     page.line(0, "Lease:", `Failed to get lease: ${error.message}`);
   }
-  const conditions = mapsAt(node, "status.conditions");
-  if (conditions.length > 0) {
-    const row = (one: Json): string[] => [
-      `${textAt(one, "type")} `,
-      `${textAt(one, "status")} `,
-      `${timeText(textAt(one, "lastHeartbeatTime"))} `,
-      `${timeText(textAt(one, "lastTransitionTime"))} `,
-      `${textAt(one, "reason")} `,
-      textAt(one, "message"),
-    ];
-    page.line(0, "Conditions:");
-    page.table(1, [["Type", "Status", "LastHeartbeatTime", "LastTransitionTime", "Reason", "Message"], ...conditions.map(row)]);
-  }
+  page.timedConditions(node, "LastHeartbeatTime");
   page.line(0, "Addresses:");
   for (const one of mapsAt(node, "status.addresses")) page.line(1, `${textAt(one, "type")}:`, textAt(one, "address"));
   for (const field of ["capacity", "allocatable"]) {
@@ -126,6 +108,7 @@ export const describeNode: Describer = async (page, info, session) => {
   if (textAt(node, "spec.podCIDR") !== "") page.line(0, "PodCIDR:", textAt(node, "spec.podCIDR"));
   const cidrs = at(node, "spec.podCIDRs");
   if (Array.isArray(cidrs) && cidrs.length > 0) page.line(0, "PodCIDRs:", cidrs.map(textOf).join(","));
+  if (textAt(node, "spec.providerID") !== "") page.line(0, "ProviderID:", textAt(node, "spec.providerID"));
   try {
     podsOn(
       page,

@@ -2,7 +2,8 @@
 import { humanDuration } from "../../../kubernetes/schema/durations.ts";
 import { pathOf } from "../connection/discovery.ts";
 import type { Info } from "../objects/infos.ts";
-import { isObject, mapsAt, numberAt, textAt, textOf } from "../objects/json.ts";
+import { byText, isObject, mapsAt, textAt, textOf } from "../objects/json.ts";
+import { seenText } from "../objects/events.ts";
 import type { Session } from "../session.ts";
 
 const LONGEST_ANNOTATION = 140;
@@ -73,35 +74,47 @@ export class Page {
     ]);
   }
 
+  /** As nodes and claims have them. @param probed the title of the time at which they were last looked at */
+  timedConditions(object: unknown, probed: "LastHeartbeatTime" | "LastProbeTime"): void {
+    const conditions = mapsAt(object, "status.conditions");
+    if (conditions.length === 0) return;
+    const titles = ["Type", "Status", probed, "LastTransitionTime", "Reason", "Message"];
+    const cell = (condition: unknown, title: string): string => {
+      const text = textAt(
+        condition,
+        title.replace(/^./, (first) => first.toLowerCase()),
+      );
+      return `${title.endsWith("Time") ? timeText(text) : text}${title === "Message" ? "" : " "}`;
+    };
+    this.line(0, "Conditions:");
+    // kubectl has as many dashes for the one as for the other
+    const dashes = titles.map((title) => "-".repeat((title === probed ? "LastHeartbeatTime" : title).length));
+    this.table(1, [titles, ...conditions.map((one) => titles.map((title) => cell(one, title)))], dashes);
+  }
+
   async events(session: Session, { object, namespace, name, mapping }: Info): Promise<void> {
     if (!session.flags.bool("show-events")) return;
     const events = await session.discovery.resolve("events");
-    const uid = textAt(object, "metadata.uid");
-    const selector = [
-      `involvedObject.name=${name}`,
-      ...(namespace === "" ? [] : [`involvedObject.namespace=${namespace}`]),
-      `involvedObject.kind=${mapping.kind}`,
-      ...(uid === "" || mapping.kind === "Node" ? [] : [`involvedObject.uid=${uid}`]),
-    ].join(",");
-    const found = mapsAt(await session.client.get(pathOf(events, namespace), { query: { fieldSelector: selector, limit: "500" } }), "items");
+    // kubelets name their node by its name, where controllers have its uid; a static pod is known by its hash
+    const uid = object.metadata.annotations?.["kubernetes.io/config.mirror"] ?? textAt(object, "metadata.uid");
+    const uids = mapping.kind === "Node" ? [uid, name] : [uid];
+    const selector = [`involvedObject.name=${name}`, `involvedObject.namespace=${namespace}`, `involvedObject.kind=${mapping.kind}`].join(",");
+    const found = mapsAt(await session.client.get(pathOf(events, namespace), { query: { fieldSelector: selector, limit: "500" } }), "items").filter(
+      (event) => uid === "" || uids.includes(textAt(event, "involvedObject.uid")),
+    );
     if (found.length === 0) {
       this.line(0, "Events:", "<none>");
       return;
     }
-    const rows = [...found]
-      .sort((a, b) => (textAt(a, "lastTimestamp") < textAt(b, "lastTimestamp") ? -1 : 1))
-      .map((event) => {
-        const last = textAt(event, "lastTimestamp") || textAt(event, "eventTime");
-        const count = numberAt(event, "count", 1);
-        const age = count > 1 ? `${ago(last)} (x${count} over ${ago(textAt(event, "firstTimestamp"))})` : ago(last);
-        return [
-          textAt(event, "type"),
-          textAt(event, "reason"),
-          age,
-          textAt(event, "source.component") || textAt(event, "reportingComponent"),
-          textAt(event, "message").trim(),
-        ];
-      });
+    const rows = found
+      .toSorted((a, b) => byText(textAt(a, "lastTimestamp"), textAt(b, "lastTimestamp")))
+      .map((event) => [
+        textAt(event, "type"),
+        textAt(event, "reason"),
+        seenText(event, Date.now()),
+        textAt(event, "source.component") || textAt(event, "reportingComponent"),
+        textAt(event, "message").trim(),
+      ]);
     this.line(0, "Events:");
     this.table(1, [["Type", "Reason", "Age", "From", "Message"], ...rows], ["----", "------", "----", "----", "-------"]);
   }
@@ -137,6 +150,9 @@ export function pairsOf(map: unknown): string[] {
         .sort()
     : [];
 }
+
+/** The same in one cell. */
+export const pairsText = (map: unknown): string => pairsOf(map).join(",") || "<none>";
 
 /** A label selector as one text: "app=web,tier in (a,b)"; "<none>" where it chooses all. */
 export function selectorText(selector: unknown): string {

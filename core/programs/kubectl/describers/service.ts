@@ -11,16 +11,17 @@ async function endpointsOf(session: Session, namespace: string, service: string,
   const slices = await listAll(session, await session.discovery.resolve("endpointslices.discovery.k8s.io"), namespace, {
     selector: `kubernetes.io/service-name=${service}`,
   });
+  if (slices.length === 0) return "<none>";
   const all = slices.flatMap((slice) =>
     mapsAt(slice, "ports")
       .filter((one) => textAt(one, "name") === port)
       .flatMap((one) =>
         mapsAt(slice, "endpoints")
           .filter((endpoint) => at(endpoint, "conditions.ready") !== false)
-          .flatMap((endpoint) => listAt(endpoint, "addresses").map((address) => `${textOf(address)}:${textAt(one, "port")}`)),
+          // more addresses of one endpoint lead to the same place
+          .map((endpoint) => `${textOf(listAt(endpoint, "addresses")[0]).replace(/.*:.*/, "[$&]")}:${textAt(one, "port")}`),
       ),
   );
-  if (all.length === 0) return "<none>";
   return `${all.slice(0, SHOWN).join(",")}${all.length > SHOWN ? ` + ${all.length - SHOWN} more...` : ""}`;
 }
 
@@ -36,9 +37,11 @@ export const describeService: Describer = async (page, info, session) => {
   page.line(0, "IP:", text("spec.clusterIP"));
   page.line(0, "IPs:", list("spec.clusterIPs") || "<none>");
   if (list("spec.externalIPs") !== "") page.line(0, "External IPs:", list("spec.externalIPs"));
+  if (text("spec.loadBalancerIP") !== "") page.line(0, "Desired LoadBalancer IP:", text("spec.loadBalancerIP"));
   if (text("spec.externalName") !== "") page.line(0, "External Name:", text("spec.externalName"));
   const given = mapsAt(object, "status.loadBalancer.ingress");
-  if (given.length > 0) page.line(0, "LoadBalancer Ingress:", given.map((one) => textAt(one, "ip") || textAt(one, "hostname")).join(", "));
+  const way = (one: Json): string => `${textAt(one, "ip") || textAt(one, "hostname")}${one["ipMode"] === undefined ? "" : ` (${textAt(one, "ipMode")})`}`;
+  if (given.length > 0) page.line(0, "LoadBalancer Ingress:", given.map(way).join(", "));
   for (const port of mapsAt(object, "spec.ports")) {
     const name = textAt(port, "name");
     const protocol = textAt(port, "protocol");
@@ -50,6 +53,8 @@ export const describeService: Describer = async (page, info, session) => {
   page.line(0, "Session Affinity:", text("spec.sessionAffinity"));
   if (text("spec.externalTrafficPolicy") !== "") page.line(0, "External Traffic Policy:", text("spec.externalTrafficPolicy"));
   if (text("spec.internalTrafficPolicy") !== "") page.line(0, "Internal Traffic Policy:", text("spec.internalTrafficPolicy"));
+  if (text("spec.healthCheckNodePort") !== "") page.line(0, "HealthCheck NodePort:", text("spec.healthCheckNodePort"));
+  if (list("spec.loadBalancerSourceRanges") !== "") page.line(0, "LoadBalancer Source Ranges:", list("spec.loadBalancerSourceRanges"));
   await page.events(session, info);
 };
 
@@ -90,7 +95,7 @@ export const describeSlice: Describer = async (page, info, session) => {
     ]);
   page.line(0, endpoints.length === 0 ? "Endpoints: <none>" : "Endpoints:");
   for (const endpoint of endpoints) {
-    page.line(1, "- Addresses:", listAt(endpoint, "addresses").map(textOf).join(",") || "<none>");
+    page.line(1, "- Addresses:", listAt(endpoint, "addresses").map(textOf).join(", ") || "<none>");
     page.line(2, "Conditions:");
     page.line(3, "Ready:", textAt(endpoint, "conditions.ready") || "<unset>");
     page.line(2, "Hostname:", textAt(endpoint, "hostname") || "<unset>");
@@ -149,7 +154,8 @@ export const describeIngress: Describer = async (page, info, session) => {
   );
   page.line(0, "Ingress Class:", textAt(object, "spec.ingressClassName") || "<none>");
   const fallback = at(object, "spec.defaultBackend");
-  page.line(0, "Default backend:", isObject(fallback) ? await backend(session, namespace, fallback) : "<default>");
+  const otherwise = isObject(fallback) ? await backend(session, namespace, fallback) : "<default>";
+  page.line(0, "Default backend:", otherwise);
   const tls = mapsAt(object, "spec.tls");
   if (tls.length > 0) page.line(0, "TLS:");
   for (const one of tls)
@@ -162,7 +168,9 @@ export const describeIngress: Describer = async (page, info, session) => {
   page.line(0, "Rules:");
   page.line(1, "Host", "Path", "Backends");
   page.line(1, "----", "----", "--------");
-  for (const rule of mapsAt(object, "spec.rules")) {
+  const rules = mapsAt(object, "spec.rules").filter((rule) => rule["http"] !== undefined);
+  if (rules.length === 0) page.line(1, "*", "*", otherwise);
+  for (const rule of rules) {
     page.line(1, textAt(rule, "host") || "*", "");
     for (const path of mapsAt(rule, "http.paths")) page.line(2, "", `${textAt(path, "path")} `, await backend(session, namespace, mapAt(path, "backend")));
   }

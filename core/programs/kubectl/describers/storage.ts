@@ -1,16 +1,20 @@
 /** Claims, the volumes that they are bound to, and where those come from. */
-import { at, listAt, mapsAt, textAt, textOf } from "../objects/json.ts";
+import { at, type KubeObject, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
-import { ago, type Describer, type Page, pairsOf, timeText } from "./page.ts";
-import { describeVolumeSource } from "./pod.ts";
+import { ago, type Describer, type Page, pairsText, timeText } from "./page.ts";
+import { describeVolumeSource } from "./volumes.ts";
 
 const MODES: Readonly<Record<string, string>> = { ReadWriteOnce: "RWO", ReadOnlyMany: "ROX", ReadWriteMany: "RWX", ReadWriteOncePod: "RWOP" };
 
 function accessModes(object: unknown, path: string): string {
-  return listAt(object, path)
-    .map((mode) => MODES[textOf(mode)] ?? textOf(mode))
+  return Object.entries(MODES)
+    .flatMap(([mode, short]) => (listAt(object, path).includes(mode) ? short : []))
     .join(",");
 }
+
+/** Objects from before the field have it as an annotation. */
+const classOf = (object: KubeObject): string =>
+  object.metadata.annotations?.["volume.beta.kubernetes.io/storage-class"] ?? textAt(object, "spec.storageClassName");
 
 function status(page: Page, object: { readonly metadata: { readonly deletionTimestamp?: string | undefined } }): void {
   const gone = object.metadata.deletionTimestamp;
@@ -23,7 +27,7 @@ export const describeClaim: Describer = async (page, info, session) => {
   const { object, name, namespace } = info;
   page.line(0, "Name:", name);
   page.line(0, "Namespace:", namespace);
-  page.line(0, "StorageClass:", textAt(object, "spec.storageClassName"));
+  page.line(0, "StorageClass:", classOf(object));
   status(page, object);
   page.line(0, "Volume:", textAt(object, "spec.volumeName"));
   page.labels("Labels", object.metadata.labels);
@@ -33,6 +37,10 @@ export const describeClaim: Describer = async (page, info, session) => {
   page.line(0, "Capacity:", bound ? textAt(object, "status.capacity.storage") : "");
   page.line(0, "Access Modes:", bound ? accessModes(object, "status.accessModes") : "");
   page.line(0, "VolumeMode:", textAt(object, "spec.volumeMode"));
+  const source = mapAt(object, "spec.dataSource");
+  if (source["name"] !== undefined) page.line(0, "DataSource:");
+  for (const [title, field] of Object.entries({ APIGroup: "apiGroup", Kind: "kind", Name: "name" }))
+    if (textAt(source, field) !== "") page.line(1, `${title}:`, textAt(source, field));
   const pods = await listAll(session, await session.discovery.resolve("pods"), namespace);
   page.list(
     "Used By",
@@ -40,6 +48,7 @@ export const describeClaim: Describer = async (page, info, session) => {
       .filter((pod) => mapsAt(pod, "spec.volumes").some((volume) => textAt(volume, "persistentVolumeClaim.claimName") === name))
       .map((pod) => pod.metadata.name ?? ""),
   );
+  page.timedConditions(object, "LastProbeTime");
   await page.events(session, info);
 };
 
@@ -49,7 +58,7 @@ export const describeVolume: Describer = async (page, info, session) => {
   page.labels("Labels", object.metadata.labels);
   page.annotations("Annotations", object.metadata.annotations);
   finalizers(page, object);
-  page.line(0, "StorageClass:", textAt(object, "spec.storageClassName"));
+  page.line(0, "StorageClass:", classOf(object));
   status(page, object);
   const claim = at(object, "spec.claimRef");
   page.line(0, "Claim:", claim === undefined ? "" : `${textAt(claim, "namespace")}/${textAt(claim, "name")}`);
@@ -58,8 +67,8 @@ export const describeVolume: Describer = async (page, info, session) => {
   page.line(0, "VolumeMode:", textAt(object, "spec.volumeMode"));
   page.line(0, "Capacity:", textAt(object, "spec.capacity.storage"));
   const terms = mapsAt(object, "spec.nodeAffinity.required.nodeSelectorTerms");
-  page.line(0, "Node Affinity:", ...(terms.length === 0 ? ["<none>"] : []));
-  if (terms.length > 0) page.line(1, "Required Terms:");
+  page.line(0, "Node Affinity:", terms.length === 0 ? "<none>" : "");
+  if (terms.length > 0) page.line(1, "Required Terms:", "");
   for (const [index, term] of terms.entries()) {
     const wishes = mapsAt(term, "matchExpressions").map(
       (one) =>
@@ -69,12 +78,9 @@ export const describeVolume: Describer = async (page, info, session) => {
   }
   page.line(0, "Message:", textAt(object, "status.message"));
   page.line(0, "Source:");
-  describeVolumeSource(page, at(object, "spec"), "    ");
+  describeVolumeSource(page, at(object, "spec"));
   await page.events(session, info);
 };
-
-/** In one cell. */
-const pairs = (map: unknown): string => pairsOf(map).join(",") || "<none>";
 
 const DEFAULT_CLASS = ["storageclass.kubernetes.io/is-default-class", "storageclass.beta.kubernetes.io/is-default-class"];
 
@@ -84,9 +90,9 @@ export const describeStorageClass: Describer = async (page, info, session) => {
   const expands = at(object, "allowVolumeExpansion");
   page.line(0, "Name:", info.name);
   page.line(0, "IsDefaultClass:", DEFAULT_CLASS.some((name) => annotations?.[name] === "true") ? "Yes" : "No");
-  page.line(0, "Annotations:", pairs(annotations));
+  page.line(0, "Annotations:", pairsText(annotations));
   page.line(0, "Provisioner:", textAt(object, "provisioner"));
-  page.line(0, "Parameters:", pairs(at(object, "parameters")));
+  page.line(0, "Parameters:", pairsText(at(object, "parameters")));
   page.line(0, "AllowVolumeExpansion:", expands === undefined ? "<unset>" : expands === true ? "True" : "False");
   const options = listAt(object, "mountOptions").map(textOf);
   page.line(0, "MountOptions:", ...(options.length === 0 ? ["<none>"] : []));

@@ -51,8 +51,10 @@ export const describeDeployment: Describer = async (page, info, session) => {
     "<none>";
   const isNew = (set: Json): boolean =>
     (set["metadata"] as { annotations?: Record<string, string> }).annotations?.[REVISION] === object.metadata.annotations?.[REVISION];
-  page.line(0, "OldReplicaSets:", told(sets.filter((set) => !isNew(set))));
-  page.line(0, "NewReplicaSet:", told(sets.filter(isNew)));
+  if (sets.length > 0) {
+    page.line(0, "OldReplicaSets:", told(sets.filter((set) => !isNew(set))));
+    page.line(0, "NewReplicaSet:", told(sets.filter(isNew)));
+  }
   await page.events(session, info);
 };
 

@@ -1,10 +1,12 @@
 /** `kubectl describe`: an object for people, and the events about it. */
 import { flag, type KubectlCommand } from "../command.ts";
 import { describeCronJob, describeJob } from "../describers/batch.ts";
-import { describeConfigMap, describeBinding, describeNamespace, describeRole, describeSecret, describeServiceAccount } from "../describers/configuration.ts";
+import { describeConfigMap, describeBinding, describeRole, describeSecret, describeServiceAccount } from "../describers/configuration.ts";
+import { describeLimitRange, describeNamespace, describeQuota } from "../describers/limits.ts";
 import { describeNode } from "../describers/node.ts";
 import { type Describer, Page } from "../describers/page.ts";
 import { describePod } from "../describers/pod.ts";
+import { describeBudget, describeNetworkPolicy, describePriorityClass } from "../describers/policies.ts";
 import { describeEndpoints, describeIngress, describeIngressClass, describeService, describeSlice } from "../describers/service.ts";
 import { describeClaim, describeDriversOfNode, describeStorageClass, describeVolume } from "../describers/storage.ts";
 import { describeAutoscaler, describeDaemonSet, describeDeployment, describeReplicaSet, describeStatefulSet } from "../describers/workloads.ts";
@@ -52,6 +54,11 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   ConfigMap: describeConfigMap,
   Secret: describeSecret,
   Namespace: describeNamespace,
+  ResourceQuota: describeQuota,
+  LimitRange: describeLimitRange,
+  "NetworkPolicy.networking.k8s.io": describeNetworkPolicy,
+  "PodDisruptionBudget.policy": describeBudget,
+  "PriorityClass.scheduling.k8s.io": describePriorityClass,
   ServiceAccount: describeServiceAccount,
   "Deployment.apps": describeDeployment,
   "ReplicaSet.apps": describeReplicaSet,

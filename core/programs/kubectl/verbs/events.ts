@@ -1,20 +1,12 @@
 /** `kubectl events`: what has happened, the oldest first. */
-import { age } from "../../../kubernetes/schema/durations.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
-import { type Json, mapsAt, textAt } from "../objects/json.ts";
+import { lastSeen, seenText } from "../objects/events.ts";
+import { mapsAt, textAt } from "../objects/json.ts";
 import { tableText } from "../output/tabwriter.ts";
 import type { Session } from "../session.ts";
 import { ALL_NAMESPACES_FLAG } from "./flags.ts";
-
-const firstSeen = (event: Json): string => textAt(event, "eventTime") || textAt(event, "firstTimestamp");
-const lastSeen = (event: Json): string => textAt(event, "series.lastObservedTime") || textAt(event, "lastTimestamp") || firstSeen(event);
-
-function seen(event: Json, now: number): string {
-  const times = Number(textAt(event, "series.count") || textAt(event, "count"));
-  return times > 1 ? `${age(lastSeen(event), now)} (x${times} over ${age(firstSeen(event), now)})` : age(firstSeen(event), now);
-}
 
 async function selectorOf({ flags, discovery }: Session): Promise<string | undefined> {
   if (flags.string("for") === "") return undefined;
@@ -41,10 +33,10 @@ export const events: KubectlCommand = {
     const path = pathOf(await session.discovery.resolve("events"), everywhere ? "" : session.namespace);
     const rows = mapsAt(await session.client.get(path, { query: { fieldSelector: await selectorOf(session) } }), "items")
       .filter((event) => types.length === 0 || types.includes(textAt(event, "type").toLowerCase()))
-      .toSorted((a, b) => Date.parse(lastSeen(a)) - Date.parse(lastSeen(b)))
+      .toSorted((a, b) => (Date.parse(lastSeen(a)) || 0) - (Date.parse(lastSeen(b)) || 0))
       .map((event) => [
         textAt(event, "metadata.namespace"),
-        seen(event, Date.now()),
+        seenText(event, Date.now()),
         textAt(event, "type"),
         textAt(event, "reason"),
         `${textAt(event, "involvedObject.kind")}/${textAt(event, "involvedObject.name")}`,

@@ -4,7 +4,7 @@ import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf, qualified } from "../connection/discovery.ts";
 import { isReason, KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
-import { at, type Json, mapsAt, numberAt, textAt } from "../objects/json.ts";
+import { at, type Json, mapAt, mapsAt, numberAt, textAt } from "../objects/json.ts";
 import { meant } from "../objects/targets.ts";
 import { JsonPath, relaxed } from "../output/jsonpath.ts";
 import { OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
@@ -38,8 +38,15 @@ async function until(session: Session, info: Info, timeoutMs: number, done: (obj
   throw new KubectlError(`timed out waiting for the condition on ${mapping.plural}/${name}`);
 }
 
-/** What `rollout status` says of a deployment, and whether it is over (polymorphichelpers/rollout_status.go). */
-function deploymentStatus(object: Json, name: string): { readonly text: string; readonly done: boolean } {
+/** What `rollout status` says, and whether it is over (polymorphichelpers/rollout_status.go). */
+interface Progress {
+  readonly text: string;
+  readonly done: boolean;
+}
+
+function deploymentStatus(object: Json, name: string, revision: number): Progress {
+  const running = Number(mapAt(object, "metadata.annotations")["deployment.kubernetes.io/revision"] ?? 0);
+  if (revision > 0 && revision !== running) throw new KubectlError(`desired revision (${revision}) is different from the running revision (${running})`);
   const [wanted, updated, replicas, available] = [
     numberAt(object, "spec.replicas", 1),
     numberAt(object, "status.updatedReplicas"),
@@ -57,7 +64,13 @@ function deploymentStatus(object: Json, name: string): { readonly text: string; 
   return { text: `deployment "${name}" successfully rolled out\n`, done: true };
 }
 
-function daemonSetStatus(object: Json, name: string): { readonly text: string; readonly done: boolean } {
+function mustRoll(object: Json): void {
+  if (textAt(object, "spec.updateStrategy.type") !== "RollingUpdate")
+    throw new KubectlError("rollout status is only available for RollingUpdate strategy type");
+}
+
+function daemonSetStatus(object: Json, name: string): Progress {
+  mustRoll(object);
   const [wanted, updated, available] = [
     numberAt(object, "status.desiredNumberScheduled"),
     numberAt(object, "status.updatedNumberScheduled"),
@@ -71,20 +84,24 @@ function daemonSetStatus(object: Json, name: string): { readonly text: string; r
   return { text: `daemon set "${name}" successfully rolled out\n`, done: true };
 }
 
-function statefulSetStatus(object: Json): { readonly text: string; readonly done: boolean } {
-  if (textAt(object, "spec.updateStrategy.type") !== "RollingUpdate")
-    throw new KubectlError("rollout status is only available for RollingUpdate strategy type");
+function statefulSetStatus(object: Json): Progress {
+  mustRoll(object);
   const [wanted, ready, updated] = [numberAt(object, "spec.replicas", 1), numberAt(object, "status.readyReplicas"), numberAt(object, "status.updatedReplicas")];
   const observed = numberAt(object, "status.observedGeneration");
   if (observed === 0 || numberAt(object, "metadata.generation") > observed)
     return { text: "Waiting for statefulset spec update to be observed...\n", done: false };
   if (ready < wanted) return { text: `Waiting for ${wanted - ready} pods to be ready...\n`, done: false };
+  if (at(object, "spec.updateStrategy.rollingUpdate") === undefined) {
+    const [current, next] = [textAt(object, "status.currentRevision"), textAt(object, "status.updateRevision")];
+    if (current !== next) return { text: `waiting for statefulset rolling update to complete ${updated} pods at revision ${next}...\n`, done: false };
+    return { text: `statefulset rolling update complete ${numberAt(object, "status.currentReplicas")} pods at revision ${current}...\n`, done: true };
+  }
   const moving = wanted - numberAt(object, "spec.updateStrategy.rollingUpdate.partition");
   if (updated < moving) return { text: `Waiting for partitioned roll out to finish: ${updated} out of ${moving} new pods have been updated...\n`, done: false };
   return { text: `partitioned roll out complete: ${updated} new pods have been updated...\n`, done: true };
 }
 
-const STATUS: Readonly<Record<string, (object: Json, name: string) => { readonly text: string; readonly done: boolean }>> = {
+const STATUS: Readonly<Record<string, (object: Json, name: string, revision: number) => Progress>> = {
   Deployment: deploymentStatus,
   DaemonSet: daemonSetStatus,
   StatefulSet: statefulSetStatus,
@@ -117,7 +134,7 @@ export const rollout: KubectlCommand = {
           if (look === undefined) throw new KubectlError(`no status viewer has been implemented for ${info.mapping.kind}`);
           await until(session, info, session.flags.durationMs("timeout"), (object) => {
             if (object === undefined) throw new KubectlError("object has been deleted");
-            const { text, done } = look(object, info.name);
+            const { text, done } = look(object, info.name, session.flags.int("revision"));
             session.print(text);
             return done || !session.flags.bool("watch");
           });
