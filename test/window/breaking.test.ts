@@ -47,7 +47,7 @@ describe.skipIf(chromiumPath === undefined)("breaking things in Chromium (apt-ge
     await expect.poll(cuts).toEqual(between(["m3"], ["m1", "m2", "m4", "m5"]));
     // it stands where it was put, also when the lab goes on, and a drag was no press
     expect(Math.hypot((await middle("m3")).x - away.x, (await middle("m3")).y - away.y)).toBeLessThan(30);
-    expect(await page.getByTestId("details").count()).toBe(0);
+    await expect.poll(() => page.getByTestId("details").count()).toBe(0);
     await carry("m4", { x: away.x - 90, y: away.y });
     await page.getByTestId("carry").getByText("m3 and m4 are cut off from the others together").waitFor();
     await page.mouse.up();
@@ -69,7 +69,7 @@ describe.skipIf(chromiumPath === undefined)("breaking things in Chromium (apt-ge
     await page.getByTestId("carry").getByText("m2 is cut off").waitFor();
     await page.keyboard.press("Escape");
     await page.mouse.up();
-    expect(await middle("m2")).toEqual(home);
+    await expect.poll(() => middle("m2")).toEqual(home);
     await node("m2").focus();
     await page.keyboard.press("i");
     await expect.poll(cuts).toEqual(between(["m2"], ["m1", "m3", "m4", "m5"]));
@@ -85,7 +85,7 @@ describe.skipIf(chromiumPath === undefined)("breaking things in Chromium (apt-ge
     await faults().getByText("m2 is switched off").waitFor();
     await page.getByTestId("sentence").getByText("2 of 3 members serve.").waitFor();
     await node("m2").click({ button: "right" });
-    expect(await page.getByRole("menuitem", { name: "Start m2", exact: true }).getAttribute("title")).toContain("m2 is switched off");
+    await expect.poll(() => page.getByRole("menuitem", { name: "Start m2", exact: true }).getAttribute("title")).toContain("m2 is switched off");
     await page.getByRole("menuitem", { name: "Switch m2 on" }).click();
     await page.getByTestId("sentence").getByText("3 of 3 members serve.").waitFor();
   });
@@ -96,7 +96,7 @@ describe.skipIf(chromiumPath === undefined)("breaking things in Chromium (apt-ge
     const list = page.getByTestId("break-list");
     await list.getByText("this member has no certificate: the lab runs without TLS").waitFor();
     await list.getByText("stop or kill it first: only a crash tears a write").waitFor();
-    expect(await page.getByTestId("break-torn-write-m1").getAttribute("aria-disabled")).toBe("true");
+    await expect.poll(() => page.getByTestId("break-torn-write-m1").getAttribute("aria-disabled")).toBe("true");
     expect(await window.violations()).toEqual([]);
     await page.getByTestId("break-kill-m1").click();
     await page.getByTestId("sentence").getByText("2 of 3 members serve.").waitFor();
@@ -109,7 +109,7 @@ describe.skipIf(chromiumPath === undefined)("breaking things in Chromium (apt-ge
     await expect.poll(() => faults().count()).toBe(0);
     // the same in the menu
     await node("m2").click({ button: "right" });
-    expect(await page.getByRole("menuitem", { name: "Let the certificate of m2 expire" }).getAttribute("title")).toContain("without TLS");
+    await expect.poll(() => page.getByRole("menuitem", { name: "Let the certificate of m2 expire" }).getAttribute("title")).toContain("without TLS");
   });
 
   test("a bit is flipped where the dialog says, which says what notices it; a clock is skewed either way", async () => {

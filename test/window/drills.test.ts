@@ -167,7 +167,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)("drills in Chromi
     expect(revision).toBe(version);
     expect(await violations()).toEqual([]);
     await press("8", "Tab", "ArrowRight");
-    expect(await page.getByRole("radio", { name: "Commands" }).getAttribute("aria-checked")).toBe("true");
+    await expect.poll(() => page.getByRole("radio", { name: "Commands" }).getAttribute("aria-checked")).toBe("true");
     // it was asked before anybody looked
     await page.getByTestId("journey").getByText("kubectl label").waitFor();
     await type("kubectl scale deployment shop --replicas=2");

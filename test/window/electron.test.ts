@@ -62,7 +62,7 @@ describe.skipIf(electronPath === undefined)(`the app in Electron (${WHAT_ELECTRO
       expect(preferences).toEqual({ contextIsolation: true, sandbox: true, nodeIntegration: false });
 
       await page.getByTestId("log").waitFor();
-      expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
+      await expect.poll(() => page.locator("html").getAttribute("data-theme")).toBe("dark");
       await page.getByTestId("view-keys").click();
       await expect.poll((): unknown => JSON.parse(readFileSync(settings, "utf8"))).toMatchObject({ version: 1, theme: "dark", view: "keys" });
     } finally {

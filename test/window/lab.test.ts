@@ -85,8 +85,8 @@ describe.skipIf(chromiumPath === undefined)("the lab in Chromium (apt-get instal
 
   test("shows three members and one leader, and prints where they listen", async () => {
     await sentence(/^3 of 3 members serve\. m[123] leads term \d+/);
-    expect(await page.locator('[data-testid^="node-"]').count()).toBe(3);
-    expect(await page.locator('[data-role="leader"]').count()).toBe(1);
+    await expect.poll(() => page.locator('[data-testid^="node-"]').count()).toBe(3);
+    await expect.poll(() => page.locator('[data-role="leader"]').count()).toBe(1);
     await eventually("the members' addresses", () => (/^m1\thttp:\/\/[\d.]+:\d+$/m.test(output) && /^m3\thttp/m.test(output) ? true : undefined));
   });
 

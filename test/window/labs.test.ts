@@ -43,7 +43,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)("labs in Chromium
     await page.getByTestId("template-tls").check();
     await page.getByTestId("lab-members").fill("0");
     await page.getByText("a lab has 1 to 9 hosts").waitFor();
-    expect(await page.getByTestId("lab-create").isDisabled()).toBe(true);
+    await expect.poll(() => page.getByTestId("lab-create").isDisabled()).toBe(true);
     await page.getByTestId("lab-members").fill("1");
     await page.getByRole("radiogroup", { name: "etcd" }).getByRole("radio", { name: "3.6" }).click();
     expect(await violations()).toEqual([]);
@@ -92,7 +92,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)("labs in Chromium
     await page.keyboard.press("Enter");
     await page.getByTestId("lab-confirm").waitFor();
     await page.keyboard.type("copy");
-    expect(await page.getByTestId("lab-go").isDisabled()).toBe(true);
+    await expect.poll(() => page.getByTestId("lab-go").isDisabled()).toBe(true);
     for (let letter = 0; letter < 4; letter++) await page.keyboard.press("Backspace");
     await page.keyboard.type("Copy");
     expect(await violations()).toEqual([]);

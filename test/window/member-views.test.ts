@@ -69,7 +69,7 @@ describe.skipIf(chromiumPath === undefined)("the views of members, watchers and 
     const damage = page.getByTestId("damage");
     await damage.getByText("/opt/cut-short.db at offset 614,400", { exact: true }).waitFor();
     await damage.getByText("1228800 bytes", { exact: true }).waitFor();
-    expect(await page.getByTestId("snapshot-restore").count()).toBe(0);
+    await expect.poll(() => page.getByTestId("snapshot-restore").count()).toBe(0);
     await clean("damaged");
   });
 
@@ -89,7 +89,7 @@ describe.skipIf(chromiumPath === undefined)("the views of members, watchers and 
     await page.getByTestId("diff-sum").getByText("33,333 removed").click();
     await options("diff-list").filter({ hasText: "/shop/carts/000001" }).click();
     await page.getByTestId("diff-values").getByText('"items": 4').waitFor();
-    expect(await list.getByText("removed").count()).toBe(0);
+    await expect.poll(() => list.getByText("removed").count()).toBe(0);
     await clean("difference");
   });
 
@@ -159,7 +159,7 @@ describe.skipIf(chromiumPath === undefined)("the views of members, watchers and 
     await page.getByTestId("view-watchers").click();
     const first = options("watcher-list").first();
     await first.getByText(/behind$/).waitFor();
-    expect(await first.innerText()).toContain("/shop/carts/1");
+    await expect.poll(() => first.innerText()).toContain("/shop/carts/1");
     await page.getByTestId("watcher-list").getByText("/registry/*").waitFor();
     await options("lease-list").first().click();
     await page.getByTestId("lease-deletes").getByText("these 2 keys are deleted").waitFor();
@@ -215,7 +215,7 @@ describe.skipIf(chromiumPath === undefined)("the views of members, watchers and 
       .toBe(2);
     await served.close();
     await page.getByTestId("disconnected").waitFor();
-    expect(await page.getByTestId("snapshot-save").isDisabled()).toBe(true);
+    await expect.poll(() => page.getByTestId("snapshot-save").isDisabled()).toBe(true);
     // what was not opened before is not asked for while nobody is there to give it
     await page.getByTestId("view-log").click();
     await page.getByText("This part of the window is still with the lab").waitFor();
@@ -247,6 +247,6 @@ describe.skipIf(chromiumPath === undefined)("the views of members, watchers and 
     await leases.first().waitFor();
     await served.close();
     await page.getByTestId("disconnected").waitFor();
-    expect(await leases.count()).toBe(3);
+    await expect.poll(() => leases.count()).toBe(3);
   });
 });

@@ -29,7 +29,7 @@ describe.skipIf(chromiumPath === undefined)("preferences in Chromium (apt-get in
   test("those of 0.1.0 are found", async () => {
     const window = await openWith(RELEASED);
     await window.page.getByTestId("key-list").waitFor();
-    expect(await window.page.locator("html").getAttribute("data-theme")).toBe("dark");
+    await expect.poll(() => window.page.locator("html").getAttribute("data-theme")).toBe("dark");
     await window.close();
   });
 
@@ -56,7 +56,7 @@ describe.skipIf(chromiumPath === undefined)("preferences in Chromium (apt-get in
     }, RELEASED);
     await start(async (page) => {
       await page.getByTestId("key-list").waitFor();
-      expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");
+      await expect.poll(() => page.locator("html").getAttribute("data-theme")).toBe("dark");
       await page.getByTestId("view-log").click();
       await expect.poll(kept).toMatchObject({ view: "log", theme: "dark" });
     });

@@ -28,8 +28,8 @@ describe.skipIf(chromiumPath === undefined)("presenting in Chromium (apt-get ins
     await page.keyboard.press("p");
     await page.getByTestId("presenter").waitFor();
     await expect.poll(() => width('[data-testid="node-m1"]')).toBeGreaterThan(before * 1.3);
-    expect(await page.getByTestId("view-log").count()).toBe(0);
-    expect(await page.getByTestId("faults").count()).toBe(0);
+    await expect.poll(() => page.getByTestId("view-log").count()).toBe(0);
+    await expect.poll(() => page.getByTestId("faults").count()).toBe(0);
     await page.keyboard.press("2");
     await page.getByTestId("pressed").getByText("2", { exact: true }).waitFor();
     await page.getByTestId("log").waitFor();
@@ -45,7 +45,7 @@ describe.skipIf(chromiumPath === undefined)("presenting in Chromium (apt-get ins
     await page.locator("main").click({ position: { x: 5, y: 5 } });
     await page.keyboard.press("Escape");
     await page.getByTestId("view-log").waitFor();
-    expect(await page.getByTestId("presenter").count()).toBe(0);
+    await expect.poll(() => page.getByTestId("presenter").count()).toBe(0);
   });
 
   test("a view has a window of its own, on the same lab, and what is chosen there stays there", async () => {
@@ -55,7 +55,7 @@ describe.skipIf(chromiumPath === undefined)("presenting in Chromium (apt-get ins
     window.watch(own);
     await own.getByTestId("log").waitFor();
     await expect.poll(() => own.title()).toBe("Log, ha-practice - Quorum Lab");
-    expect(await own.getByTestId("view-cluster").count()).toBe(0);
+    await expect.poll(() => own.getByTestId("view-cluster").count()).toBe(0);
     await own.keyboard.press("3");
     await own.getByTestId("keys").waitFor();
     await page.getByTestId("kill-m1").first().click();
@@ -127,7 +127,7 @@ describe.skipIf(chromiumPath === undefined)("presenting in Chromium (apt-get ins
   test("more contrast is a setting and the system's wish, and axe finds nothing in it", async () => {
     await open({}, { contrast: "more" });
     const wish = (): Promise<string | undefined> => page.evaluate<string | undefined>("document.documentElement.dataset.contrast");
-    expect(await wish()).toBe("more");
+    await expect.poll(wish).toBe("more");
     window.lab.freeze();
     for (const scheme of ["light", "dark"] as const) {
       await page.emulateMedia({ colorScheme: scheme });
@@ -137,7 +137,7 @@ describe.skipIf(chromiumPath === undefined)("presenting in Chromium (apt-get ins
     await expect.poll(wish).toBe(undefined);
     await page.getByRole("button", { name: "Settings" }).click();
     await page.getByRole("radio", { name: "More" }).click();
-    expect(await wish()).toBe("more");
+    await expect.poll(wish).toBe("more");
     await page.keyboard.press("Escape");
     await page.emulateMedia({ forcedColors: "active" });
     await page.getByTestId("node-m2").focus();
@@ -151,7 +151,7 @@ describe.skipIf(chromiumPath === undefined)("presenting in Chromium (apt-get ins
       await fresh.route(/terminal-session-.*\.js/, (route) => (refused++, route.abort()));
     });
     await expect.poll(() => refused).toBeGreaterThan(0);
-    expect(await page.getByTestId("terminal-input-m1").count()).toBe(0);
+    await expect.poll(() => page.getByTestId("terminal-input-m1").count()).toBe(0);
     await window.served.close();
     await page.getByTestId("disconnected").waitFor();
     await page.unroute(/terminal-session-.*\.js/);

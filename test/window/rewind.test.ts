@@ -84,10 +84,10 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
       .getByText(`Not live: ${clock(began + 11_000)}`)
       .waitFor();
     await sentence().getByText("m1 leads term 2").waitFor();
-    expect(await page.getByTestId("role-m1").textContent()).toBe("leader");
-    expect(await page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
-    expect(await page.getByTestId("kill-m1").first().getAttribute("title")).toContain("This is the past");
-    expect(await scrub().getAttribute("aria-valuetext")).toMatch(/ ago$/);
+    await expect.poll(() => page.getByTestId("role-m1").textContent()).toBe("leader");
+    await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
+    await expect.poll(() => page.getByTestId("kill-m1").first().getAttribute("title")).toContain("This is the past");
+    await expect.poll(() => scrub().getAttribute("aria-valuetext")).toMatch(/ ago$/);
     // to the next thing that happened, and past it
     await page.keyboard.press(".");
     await then()
@@ -105,7 +105,7 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
     const lease = page.getByTestId("lease-list").getByRole("option").first();
     const left = await lease.textContent();
     await lease.click();
-    expect(await page.getByTestId("lease-revoke").isDisabled()).toBe(true);
+    await expect.poll(() => page.getByTestId("lease-revoke").isDisabled()).toBe(true);
     await page.keyboard.press("Escape");
     await scrub().focus();
     await page.keyboard.press("ArrowLeft");
@@ -118,7 +118,7 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
     await page.keyboard.press("Shift+ArrowRight");
     await page.getByTestId("snapshot-list").getByRole("option").first().click();
     await page.getByTestId("snapshot-check").waitFor();
-    expect(await page.getByTestId("snapshot-restore").count()).toBe(0);
+    await expect.poll(() => page.getByTestId("snapshot-restore").count()).toBe(0);
     await axe("snapshots then", ["light"]);
     // what asks the cluster says that it cannot tell of then
     await page.keyboard.press("8");
@@ -138,7 +138,7 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
     await page.keyboard.press("r");
     await live();
     await sentence().getByText("leads term 3").waitFor();
-    expect(await page.getByTestId("kill-m1").first().isDisabled()).toBe(false);
+    await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(false);
   });
 
   test("dragged to and fro it follows the hand, terminals show what they showed, and playing goes on to live", async () => {
@@ -162,7 +162,7 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
     await play().click();
     await page.getByTestId("past-terminal").getByText("etcdctl put secret 42").first().waitFor();
     await play().click();
-    expect(await play().getAttribute("aria-label")).toBe("Play");
+    await expect.poll(() => play().getAttribute("aria-label")).toBe("Play");
     await page.getByTestId("go-live").click();
     await live();
     await page.getByTestId("rewind").click();
@@ -196,8 +196,8 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
     for (const key of keys) await page.keyboard.press(key);
     answer();
     await page.waitForTimeout(500);
-    expect(await then().count()).toBe(1);
-    expect(await play().getAttribute("aria-label")).toBe("Play");
+    await expect.poll(() => then().count()).toBe(1);
+    await expect.poll(() => play().getAttribute("aria-label")).toBe("Play");
     await expect.poll(async () => (await page.getByText("etcdctl put secret 42").count()) > 0).toBe(typed);
   });
 
@@ -246,7 +246,7 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
     await page.getByTestId("key-history").getByRole("button").waitFor();
     await axe("keys of a file", ["light"]);
     await page.keyboard.press("1");
-    expect(await page.getByTestId("kill-m1").first().getAttribute("title")).toContain("no cluster behind it");
+    await expect.poll(() => page.getByTestId("kill-m1").first().getAttribute("title")).toContain("no cluster behind it");
     await page.getByTestId("close-recording").click();
     await live();
 
@@ -265,11 +265,11 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
         await scrub().focus();
         await page.keyboard.press("End");
         await sentence().getByText("leads term 3").waitFor();
-        expect(await page.getByTestId("close-recording").count()).toBe(0);
-        expect(await page.getByTestId("welcome").count()).toBe(0);
+        await expect.poll(() => page.getByTestId("close-recording").count()).toBe(0);
+        await expect.poll(() => page.getByTestId("welcome").count()).toBe(0);
         await page.getByTestId("welcome-open").click();
         await page.getByTestId("welcome").getByText("This window shows a recording").waitFor();
-        expect(await page.getByTestId("offer-leader").isDisabled()).toBe(true);
+        await expect.poll(() => page.getByTestId("offer-leader").isDisabled()).toBe(true);
       } finally {
         await page.goto("about:blank");
         await served.close();

@@ -69,7 +69,7 @@ describe.skipIf(chromiumPath === undefined)("large things in Chromium (apt-get i
     await page.getByText(/^The first 65,536 of 1,\d+,\d+ bytes\.$/).waitFor();
     await page.getByTestId("key-history").getByRole("button").first().click();
     await page.getByTestId("key-history").getByText('+  "line-30000": "careful",').waitFor();
-    expect(await page.getByTestId("key-history").getByRole("paragraph").allInnerTexts()).toHaveLength(11);
+    await expect.poll(() => page.getByTestId("key-history").getByRole("paragraph").allInnerTexts()).toHaveLength(11);
     await window.close();
   });
 });

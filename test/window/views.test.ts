@@ -66,11 +66,11 @@ describe.skipIf(chromiumPath === undefined)("the window in Chromium (apt-get ins
   test("the cluster shows who leads; killing the leader with its button brings another", async () => {
     await open();
     await sentence().getByText("3 of 3 members serve.").waitFor();
-    expect(await page.getByTestId("role-m1").textContent()).toBe("leader");
+    await expect.poll(() => page.getByTestId("role-m1").textContent()).toBe("leader");
     await page.getByTestId("kill-m1").first().click();
     await sentence().getByText("2 of 3 members serve.").waitFor();
     await sentence().getByText("leads term 3").waitFor();
-    expect(await page.getByTestId("member-m1").getAttribute("data-process")).toBe("killed");
+    await expect.poll(() => page.getByTestId("member-m1").getAttribute("data-process")).toBe("killed");
     await page.getByTestId("start-m1").first().click();
     await sentence().getByText("3 of 3 members serve.").waitFor();
   });
@@ -80,7 +80,7 @@ describe.skipIf(chromiumPath === undefined)("the window in Chromium (apt-get ins
     await page.getByTestId("kill-m1").first().click();
     await page.getByTestId("kill-m2").first().click();
     await sentence().getByText("Quorum lost: 1 of 3 members runs.").waitFor();
-    expect(await page.getByTestId("top").getAttribute("data-tone")).toBe("bad");
+    await expect.poll(() => page.getByTestId("top").getAttribute("data-tone")).toBe("bad");
   });
 
   test("a link is cut by keyboard alone, and H heals it", async () => {
@@ -121,7 +121,7 @@ describe.skipIf(chromiumPath === undefined)("the window in Chromium (apt-get ins
     await pace.focus();
     for (let times = 0; times < 3; times++) await page.keyboard.press("ArrowRight");
     await page.getByTestId("faults").getByText("raft goes 10 times slower").waitFor();
-    expect(await pace.getAttribute("aria-valuetext")).toBe("1/10");
+    await expect.poll(() => pace.getAttribute("aria-valuetext")).toBe("1/10");
     // a slider takes no letters: they are commands there as anywhere
     await page.keyboard.press("h");
     await expect.poll(() => pace.getAttribute("aria-valuetext")).toBe("real time");
@@ -329,7 +329,7 @@ describe.skipIf(chromiumPath === undefined)("the window in Chromium (apt-get ins
     await served.close();
     await page.getByTestId("disconnected").waitFor();
     await page.getByTestId("live").getByText("Not live").waitFor();
-    expect(await page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
+    await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
     served = await serveWindow({ host: lab, folder, port, token });
     await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
     await page.getByTestId("disconnected").waitFor({ state: "detached" });
@@ -369,7 +369,7 @@ describe.skipIf(chromiumPath === undefined)("the window in Chromium (apt-get ins
     await page.getByRole("radio", { name: "Dark" }).click();
     await page.reload();
     await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
-    expect(await page.evaluate("document.documentElement.dataset.theme")).toBe("dark");
+    await expect.poll(() => page.evaluate("document.documentElement.dataset.theme")).toBe("dark");
   });
 
   test("axe finds nothing in any view, dialog or menu, in either theme", { timeout: 180_000 }, async () => {
@@ -429,7 +429,7 @@ describe.skipIf(chromiumPath === undefined)("the window in Chromium (apt-get ins
     for (const view of ["log", "keys", "watchers"] as const) {
       await page.getByTestId(`view-${view}`).click();
       await page.getByTestId(view).getByText("No etcd yet.").waitFor();
-      expect(await page.getByTestId(view).getByText("could not be read").count()).toBe(0);
+      await expect.poll(() => page.getByTestId(view).getByText("could not be read").count()).toBe(0);
     }
   });
 });

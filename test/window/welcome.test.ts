@@ -83,13 +83,15 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     test("the first page makes five offers and is in nobody's way: what the terminal's greeting names works beside it", async () => {
       await shows("sentence", "1 of 1 member serves.");
       await shows("terminal", "Try etcdctl put hello world, etcdctl member list or help.");
-      expect(await page.getByTestId("welcome").locator("li b").allInnerTexts()).toEqual([
-        "See a cluster lose its leader",
-        "Type your first keys",
-        "Practise a restore",
-        "Start a Kubernetes control plane",
-        "Look into a snapshot of mine",
-      ]);
+      await expect
+        .poll(() => page.getByTestId("welcome").locator("li b").allInnerTexts())
+        .toEqual([
+          "See a cluster lose its leader",
+          "Type your first keys",
+          "Practise a restore",
+          "Start a Kubernetes control plane",
+          "Look into a snapshot of mine",
+        ]);
       expect(await page.evaluate("document.activeElement.tagName")).toBe("BODY");
       await look("page");
       await click("terminal-tab-m1");
@@ -106,7 +108,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await enter();
       await step("Kill the leader");
       const first = (await page.getByTestId("tour-go").innerText()).replace("Kill ", "");
-      expect(await page.getByTestId(`member-${first}`).getAttribute("data-role")).toBe("leader");
+      await expect.poll(() => page.getByTestId(`member-${first}`).getAttribute("data-role")).toBe("leader");
       const pointedAt = `{
         const { x, y, width, height } = document.querySelector("[data-testid=tour-pointer]").getBoundingClientRect();
         document.elementFromPoint(x + width / 2, y + height / 2).closest("[data-testid]").dataset.testid;
