@@ -1,5 +1,5 @@
 /** What is amiss in the control plane above etcd, for the sentence on top: the worst thing, and what still works. */
-import { isPart, type PartName } from "../../core/lab/contract/parts.ts";
+import { isPart, type PartName, type PartView } from "../../core/lab/contract/parts.ts";
 import type { ServiceView } from "../../core/lab/contract/state.ts";
 import { text } from "../text/index.ts";
 
@@ -8,10 +8,27 @@ export interface Trouble {
   readonly tone: "warn" | "bad";
 }
 
+const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
+
+/** A host that has one of these pods should have all: one whose manifest was moved away is down as well. */
+function withAbsent(parts: readonly PartView[]): PartView[] {
+  const hosts = new Set(parts.filter(({ name, pod }) => pod === true && name.startsWith("kube-")).map(({ host }) => host));
+  const absent = [...hosts].flatMap((host) =>
+    STATIC_PODS.filter((name) => !parts.some((part) => part.host === host && part.name === name)).map((name): PartView => ({
+      host,
+      name,
+      active: "inactive",
+      detail: "",
+      pod: true,
+    })),
+  );
+  return [...parts, ...absent];
+}
+
 /** @returns undefined where all that is there runs */
 export function troubleOf(services: readonly ServiceView[]): Trouble | undefined {
   const t = text.sentence;
-  const parts = services.filter(isPart);
+  const parts = withAbsent(services.filter(isPart));
   const hosts = (name: PartName, runs: boolean): string[] =>
     parts.filter((part) => part.name === name && (part.active === "active") === runs).map(({ host }) => host);
   const allDown = (name: PartName): boolean => hosts(name, false).length > 0 && hosts(name, true).length === 0;

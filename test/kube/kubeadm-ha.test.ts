@@ -188,6 +188,16 @@ END
     await expect.poll(() => state().services.filter(({ name, active }) => name === "kube-scheduler" && active === "active"), WAIT).toHaveLength(3);
   });
 
+  it("does not count an API server that runs without reaching etcd", async () => {
+    const standing = (): string | undefined => state().services.find(({ host, name }) => host === "m2" && name === "kube-apiserver")?.active;
+    const manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+    await typed(`cp ${manifest} /root/good.yaml; sed -i '/etcd-servers/s/2379/2399/g' ${manifest}`, "m2");
+    await expect.poll(() => typed("crictl logs $(crictl ps -aq --name kube-apiserver | head -1) 2>&1", "m2"), WAIT).toMatch(/failed to connect to .*:2399/);
+    expect(standing()).not.toBe("active");
+    await typed(`cp /root/good.yaml ${manifest}`, "m2");
+    await expect.poll(standing, WAIT).toBe("active");
+  });
+
   it("is out of reach while the load balancer is wrong", async () => {
     await hosts.lab.execute("fault.part", { host: "m5", part: "haproxy" });
     await expect.poll(() => typed("kubectl get namespace default -o name"), WAIT).toMatch(/\(status 1\)$/);

@@ -36,11 +36,13 @@ function cut(host: string, to: string): ActiveFault {
 
 describe("what stands beside every view", () => {
   test("the sentence tells the worst that is amiss in the control plane", () => {
-    const pods = ["m1", "m2"].flatMap((host) => ["kube-apiserver", "kube-scheduler"].map((name) => ({ host, name, pod: true }) as const));
-    const without = (down: RegExp): string =>
+    const pods = ["m1", "m2"].flatMap((host) =>
+      ["kube-apiserver", "kube-controller-manager", "kube-scheduler"].map((name) => ({ host, name, pod: true }) as const),
+    );
+    const without = (down: RegExp, movedAway = /none/): string =>
       say({
         ...base,
-        services: [...pods, { host: "m5", name: "haproxy" }].map((one) => ({
+        services: [...pods.filter(({ host, name }) => !movedAway.test(`${host} ${name}`)), { host: "m5", name: "haproxy" }].map((one) => ({
           ...one,
           detail: "",
           active: down.test(`${one.host} ${one.name}`) ? "failed" : "active",
@@ -51,6 +53,8 @@ describe("what stands beside every view", () => {
     expect(without(/m1 kube-sch/)).toContain("The scheduler is down on m1.");
     expect(without(/m1|scheduler/)).toMatch(/^bad: .* No scheduler runs: new pods stay Pending/);
     expect(without(/haproxy/)).toContain("The load balancer on m5 is down: kubectl through it is refused; API servers run on m1 and m2.");
+    expect(without(/none/, /scheduler/)).toContain("No scheduler runs");
+    expect(without(/none/, /m2 kube-api/)).toContain("The API server is down on m2");
     expect(without(/./)).toContain("No API server runs");
   });
 

@@ -29,8 +29,8 @@ export interface ApiserverStart {
   readonly onOutput: (data: Buffer, stream: "out" | "err") => void;
 }
 
-/** What a kube-apiserver logs when its port is open, ours and Kubernetes' own: it tells systemd so in the same moment. */
-const LISTENS = "Serving securely on";
+/** What a kube-apiserver logs when it has reached etcd. Kubernetes' own tells systemd so in the same moment, ours as soon as its port is open. */
+export const LISTENS = "Serving securely on";
 
 export class ApiserverService implements RunningService {
   readonly ready: Promise<void>;

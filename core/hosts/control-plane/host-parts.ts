@@ -1,6 +1,7 @@
 /** What runs on a host beside its member, units and static pods alike: seen, stopped and started as people do it. */
 import { LEADS, type PartName } from "../../lab/contract/parts.ts";
 import type { ServiceView } from "../../lab/contract/state.ts";
+import { LISTENS } from "../apiserver/apiserver-service.ts";
 import { UNIT_FOLDER } from "../host-files.ts";
 import type { Container, ContainerRuntime } from "../kubelet/container-runtime.ts";
 import type { Manifests } from "../kubelet/manifests.ts";
@@ -14,8 +15,8 @@ const PACKAGED = ["kubelet.service", "haproxy.service"];
 const REASON_CHARS = 200;
 
 export class HostParts {
-  /** ids of containers that have said that they hold their lease */
-  private readonly leaders = new Set<string>();
+  /** ids of containers that have said that they work */
+  private readonly working = new Set<string>();
 
   /** @param pods undefined on a host without a kubelet */
   constructor(
@@ -31,8 +32,8 @@ export class HostParts {
 
   /** A line of a container's log. @returns whether the views are others now */
   hear(container: string, line: string): boolean {
-    const id = line.includes("successfully acquired lease") ? this.newest(container)?.id : undefined;
-    if (id !== undefined) this.leaders.add(id);
+    const id = line.includes(container === "kube-apiserver" ? LISTENS : "successfully acquired lease") ? this.newest(container)?.id : undefined;
+    if (id !== undefined) this.working.add(id);
     return id !== undefined;
   }
 
@@ -54,7 +55,12 @@ export class HostParts {
     if (this.pods === undefined) return undefined;
     const view = (active: ServiceView["active"], detail: string): ServiceView => ({ host: this.host, name, active, detail, pod: true });
     const last = this.newest(name);
-    if (last !== undefined && last.end === undefined) return view("active", this.leaders.has(last.id) ? LEADS : "running");
+    if (last !== undefined && last.end === undefined) {
+      const works = this.working.has(last.id);
+      // one that cannot reach etcd runs for a while and serves nobody
+      if (name === "kube-apiserver") return works ? view("active", "running") : view("activating", "does not serve yet");
+      return view("active", works ? LEADS : "running");
+    }
     const manifest = this.pods.manifests.find(name);
     if (manifest?.isWatched !== true) return manifest && view("inactive", "its manifest was moved away");
     if (last?.end === undefined || last.stopped) return view("inactive", "");

@@ -88,3 +88,37 @@ describe("why", () => {
     expect(causeOf(state, event(45, "m3", "slow-fsync"))).toBeUndefined();
   });
 });
+
+describe("why, in a control plane", () => {
+  const part = (at: number, host: string, what: TimelineEvent["what"], peer: string, tone: TimelineEvent["tone"] = "bad"): TimelineEvent =>
+    event(at, host, what, { kind: "service", peer, tone });
+
+  test("a scheduler loses its lease, and a node its kubelet's, where their member has no leader", () => {
+    const cut = event(100, "m1", "link-fault", { peer: ALL_PEERS });
+    const alone = event(1500, "m1", "leader-lost", { peer: "a3" });
+    const [lost, node] = [part(12_000, "m1", "part-down", "kube-scheduler"), part(40_000, "m1", "node-lost", "")];
+    const state = { members, timeline: [cut, alone, lost, node] };
+    expect([causesOf(state, lost), causeOf(state, node)]).toEqual([[alone, cut], alone]);
+    expect(causeOf({ members, timeline: [alone, event(2000, "m1", "leader-followed", { peer: "a2" }), lost] }, lost)).toBeUndefined();
+  });
+
+  test("a lease is taken because its holder is gone, not one who only stood by", () => {
+    const held = part(0, "m1", "part-leads", "kube-scheduler", "good");
+    const [gone, other] = [part(1000, "m1", "part-down", "kube-scheduler"), part(2000, "m2", "part-down", "kube-scheduler")];
+    const taken = part(15_000, "m3", "part-leads", "kube-scheduler", "good");
+    expect(causeOf({ members, timeline: [held, gone, other, taken] }, taken)).toBe(gone);
+    expect(causeOf({ members, timeline: [held, other, taken] }, taken)).toBeUndefined();
+  });
+
+  test("all ends on a host that is switched off", () => {
+    const off = event(100, "m2", "part-fault", { peer: ALL_PEERS });
+    const ends = [part(110, "m2", "part-down", "kubelet", "warn"), event(120, "m2", "down")];
+    expect(effectsOf({ members, timeline: [off, ...ends, event(130, "m1", "down")] }, off)).toEqual(ends);
+  });
+
+  test("a node that is back explains no eviction", () => {
+    const [lost, evicted] = [part(0, "m2", "node-lost", ""), part(300_000, "", "evicted", "", "warn")];
+    expect(causeOf({ members, timeline: [lost, evicted] }, evicted)).toBe(lost);
+    expect(causeOf({ members, timeline: [lost, part(20_000, "m2", "", "", "good"), evicted] }, evicted)).toBeUndefined();
+  });
+});

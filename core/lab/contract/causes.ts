@@ -32,10 +32,12 @@ function isBetween(event: TimelineEvent, a: string, b: string): boolean {
 const handsOver = (earlier: TimelineEvent, leader: string, { term }: TimelineEvent): boolean =>
   earlier.what === "hands-over" && earlier.host === leader && earlier.term >= term - 1;
 
-/** Whether `later` tells that a fault is mended, or a member back. */
+/** Whether `later` tells that a fault is mended, or a member, a part or a node back. */
 function ends(later: TimelineEvent, { what, host, peer }: TimelineEvent): boolean {
   if (what === "down" || what === "failed" || what === "stopping") return later.what === "up" && later.host === host;
-  if (what === "stepped-down") return later.what === "leader-elected" && later.host === host;
+  if (what === "stepped-down" || what === "leader-lost") return (later.what === "leader-elected" || later.what === "leader-followed") && later.host === host;
+  if (what === "part-down" || what === "node-lost")
+    return later.kind === "service" && later.host === host && later.peer === peer && (later.tone === "plain" || later.tone === "good");
   if (later.what !== "mended" || !what.endsWith("-fault")) return false;
   return later.host === "" ? later.peer === "" || what === "link-fault" : later.host === host && later.peer === peer;
 }
@@ -55,15 +57,23 @@ function missed(event: TimelineEvent, leader: string): Match | undefined {
   };
 }
 
+const isDown = ({ what, peer }: TimelineEvent, part: string): boolean => what === "part-down" && peer === part;
+
+/** A fault of this part, or of its whole host. */
+const strikes = ({ what, peer }: TimelineEvent, part: string): boolean => what === "part-fault" && (peer === part || peer === ALL_PEERS);
+
+/** A host's API server is gone, or cannot write: its member is gone, or has no leader. */
+const stopsTheApi = (event: TimelineEvent): boolean => isDown(event, "kube-apiserver") || ["down", "leader-lost", "stepped-down"].includes(event.what);
+
 /** A part fails by a wrong setting, or because what it needs on its own host is gone. */
 function brings(earlier: TimelineEvent, { peer: part, tone, at }: TimelineEvent): boolean {
-  if (earlier.what === "part-fault") return earlier.peer === part;
+  if (strikes(earlier, part)) return true;
   if (tone !== "bad" || at - earlier.at > NEEDED_MS) return false;
-  return part === "kube-apiserver" ? earlier.what === "down" : part.startsWith("kube-") && earlier.what === "part-down" && earlier.peer === "kube-apiserver";
+  return part === "kube-apiserver" ? earlier.what === "down" : part.startsWith("kube-") && stopsTheApi(earlier);
 }
 
 /** What must have happened before for `event` to be explained by it; undefined: nothing explains it. */
-function explains(event: TimelineEvent, hostOf: (id: string) => string): Match | undefined {
+function explains(event: TimelineEvent, timeline: readonly TimelineEvent[], hostOf: (id: string) => string): Match | undefined {
   const peer = hostOf(event.peer);
   switch (event.what) {
     case "campaign":
@@ -101,14 +111,16 @@ function explains(event: TimelineEvent, hostOf: (id: string) => string): Match |
     case "failed":
       return (earlier) => earlier.what === "disk-fault" && earlier.host === event.host;
     case "down":
-      return (earlier) => earlier.what === "failed" && earlier.host === event.host && event.at - earlier.at < NEEDED_MS;
+      return (earlier) => earlier.host === event.host && (strikes(earlier, "etcd") || (earlier.what === "failed" && event.at - earlier.at < NEEDED_MS));
     case "part-down":
       return (earlier) => earlier.host === event.host && brings(earlier, event);
-    case "part-leads":
+    case "part-leads": {
+      const holder = timeline.findLast(({ what, peer: part, at }) => what === "part-leads" && part === event.peer && at < event.at)?.host;
       // who is ended gives the lease back first, so another may have it before that end is seen
-      return (earlier) => (earlier.what === "part-down" || earlier.what === "part-fault") && earlier.peer === event.peer && earlier.host !== event.host;
+      return (earlier) => earlier.host === holder && (isDown(earlier, event.peer) || strikes(earlier, event.peer));
+    }
     case "node-lost":
-      return (earlier) => earlier.what === "part-down" && earlier.peer === "kubelet" && earlier.host === event.host;
+      return (earlier) => earlier.host === event.host && (isDown(earlier, "kubelet") || stopsTheApi(earlier));
     case "evicted":
       return (earlier) => earlier.what === "node-lost";
     default:
@@ -124,12 +136,13 @@ function hostsOf(state: Pick<LabState, "members">): (id: string) => string {
 
 /** The latest told event that explains this one. */
 export function causeOf(state: Pick<LabState, "members" | "timeline">, event: TimelineEvent): TimelineEvent | undefined {
-  const match = explains(event, hostsOf(state));
-  if (match === undefined) return undefined;
   const { timeline } = state;
+  const match = explains(event, timeline, hostsOf(state));
+  if (match === undefined) return undefined;
   const latest = ({ what }: TimelineEvent): number => event.at + (what === "down" && event.what === "peer-inactive" ? HEARD_LATE_MS : 0);
+  // who has lost a lease does not have it again by being back
   const wasOver = (earlier: TimelineEvent): boolean =>
-    timeline.some((later) => later.at >= earlier.at && later.at < event.at - LINGERS_MS && ends(later, earlier));
+    event.what !== "part-leads" && timeline.some((later) => later.at >= earlier.at && later.at < event.at - LINGERS_MS && ends(later, earlier));
   return (
     timeline
       .filter((earlier) => earlier.at <= latest(earlier) && earlier.at >= event.at - LOOK_BACK_MS && earlier.id !== event.id && match(earlier))

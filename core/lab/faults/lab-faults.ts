@@ -33,8 +33,12 @@ export interface FaultParts {
   filesChanged(): void;
 }
 
+/** What it strikes: a part, all that runs on a host, or the link to another. */
+const peerOf = ({ part, to, kind }: ActiveFault): string => (kind === "powered-off" ? ALL_PEERS : (part ?? to));
+
 function whatOf({ part, to, kind }: ActiveFault): TimelineEvent["what"] {
-  return part !== undefined ? "part-fault" : to !== "" ? "link-fault" : isHostFault(kind) && hostFaults[kind].ofDisk ? "disk-fault" : "";
+  if (part !== undefined || kind === "powered-off") return "part-fault";
+  return to !== "" ? "link-fault" : isHostFault(kind) && hostFaults[kind].ofDisk ? "disk-fault" : "";
 }
 
 export class LabFaults implements FaultDesk {
@@ -185,7 +189,7 @@ export class LabFaults implements FaultDesk {
       kind: "fault",
       text: left === "" ? over : `${fault.text}: ${left}`,
       tone: left === "" ? "good" : "warn",
-      ...(left === "" && whatOf(fault) !== "" && { what: "mended", peer: fault.part ?? fault.to }),
+      ...(left === "" && whatOf(fault) !== "" && { what: "mended", peer: peerOf(fault) }),
     });
     this.changed();
   }
@@ -243,7 +247,7 @@ export class LabFaults implements FaultDesk {
 
   private faulted(fault: ActiveFault): ActiveFault {
     const what = whatOf(fault);
-    this.parts.note({ host: fault.host, kind: "fault", text: fault.text, tone: isHard(fault.kind) ? "bad" : "warn", what, peer: fault.part ?? fault.to });
+    this.parts.note({ host: fault.host, kind: "fault", text: fault.text, tone: isHard(fault.kind) ? "bad" : "warn", what, peer: peerOf(fault) });
     this.changed();
     return fault;
   }

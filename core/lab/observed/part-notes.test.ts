@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { RequestFact } from "../../ground/probe/apiserver-channel.ts";
 import type { ServiceView } from "../contract/state.ts";
-import { PartNotes, requestNote } from "./part-notes.ts";
+import { NodeNotes, PartNotes } from "./part-notes.ts";
 
 const unit = (name: string, active: ServiceView["active"], detail = ""): ServiceView => ({ host: "m1", name, active, detail });
 
@@ -18,6 +18,7 @@ it("a part is told of when it begins, leads and ends, and other units are not", 
   );
   expect(told(pod("active", "leads"), pod("active", "running")).at(-1)).toBe("the scheduler has lost the lease, and was started anew");
   expect(told(pod("active", "running"), [])).toEqual(["the scheduler runs", "the scheduler has ended"]);
+  expect(told(pod("active", "leads"), [], pod("active", "running")).slice(1)).toEqual(["the scheduler has ended", "the scheduler runs"]);
 });
 
 it("a unit that is started again and again has failed once", () => {
@@ -29,10 +30,12 @@ it("a unit that is started again and again has failed once", () => {
 
 it("the node controller's writes say that a node is lost and a pod evicted; those of others do not", () => {
   const user = "system:serviceaccount:kube-system:node-controller";
+  const notes = new NodeNotes();
   const said = (fact: Partial<RequestFact>): string | undefined =>
-    requestNote({ code: 200, reason: "", user, agent: "", subresource: "", namespace: "shop", ...fact } as RequestFact)?.text;
+    notes.of({ code: 200, reason: "", user, agent: "", subresource: "", namespace: "shop", ...fact } as RequestFact)?.text;
   const status = { resource: "nodes", subresource: "status", verb: "update", name: "m2" };
   expect(said(status)).toBe("node m2 is NotReady: its kubelet has not renewed its lease");
-  expect([said({ ...status, user: "system:node:m2" }), said({ ...status, code: 409 })]).toEqual([undefined, undefined]);
+  const own = { ...status, verb: "patch", user: "system:node:m2" };
+  expect([said({ ...status, code: 409 }), said(own), said(own)]).toEqual([undefined, "node m2 is heard of again", undefined]);
   expect(said({ resource: "pods", verb: "delete", name: "web" })).toBe("pod shop/web is evicted by a taint of its node");
 });

@@ -51,9 +51,10 @@ function turned(was: ServiceView | undefined, part: PartView): Note | undefined 
     peer: part.name,
   });
   const [from, to] = [standing(was), standing(part)];
-  if (to === "active" && part.detail === LEADS && was?.detail !== LEADS) return note("has taken the lease, and works", "good", "part-leads");
+  const led = from === "active" && was?.detail === LEADS;
+  if (to === "active" && part.detail === LEADS && !led) return note("has taken the lease, and works", "good", "part-leads");
   // a kubelet starts it anew at once, the first time
-  if (to === "active" && was?.detail === LEADS && part.detail !== LEADS) return note("has lost the lease, and was started anew", "bad", "part-down");
+  if (to === "active" && led && part.detail !== LEADS) return note("has lost the lease, and was started anew", "bad", "part-down");
   if (from === to) return undefined;
   if (to === "active") return note("runs", "plain", "");
   if (to === "failed") return note(part.pod === true ? `has failed with ${part.detail}` : `has failed: see journalctl -u ${part.name}`, "bad", "part-down");
@@ -62,14 +63,20 @@ function turned(was: ServiceView | undefined, part: PartView): Note | undefined 
 
 const NODE_CONTROLLER = /(^|:)(node|taint-eviction)-controller$/;
 
-/** What a request that an API server has served means for nodes and their pods. */
-export function requestNote({ resource, subresource, verb, user, agent, name, namespace, code, reason }: RequestFact): Note | undefined {
-  if (code >= 300 || reason !== "") return undefined;
-  const note = (host: string, text: string, tone: Note["tone"], what: TimelineEvent["what"]): Note => ({ host, kind: "service", text, tone, what });
-  if (resource === "pods" && subresource === "eviction") return note("", `pod ${namespace}/${name} is evicted, as was asked`, "plain", "");
-  if (!NODE_CONTROLLER.test(user) && !NODE_CONTROLLER.test(agent)) return undefined;
-  if (resource === "nodes" && subresource === "status" && verb === "update")
+/** What the requests that API servers have served mean for nodes and their pods. */
+export class NodeNotes {
+  private readonly lost = new Set<string>();
+
+  of({ resource, subresource, verb, user, agent, name, namespace, code, reason }: RequestFact): Note | undefined {
+    if (code >= 300 || reason !== "") return undefined;
+    const note = (host: string, text: string, tone: Note["tone"], what: TimelineEvent["what"]): Note => ({ host, kind: "service", text, tone, what });
+    const byController = NODE_CONTROLLER.test(user) || NODE_CONTROLLER.test(agent);
+    if (resource === "pods" && subresource === "eviction") return note("", `pod ${namespace}/${name} is evicted, as was asked`, "plain", "");
+    if (resource === "pods" && verb === "delete" && byController)
+      return note("", `pod ${namespace}/${name} is evicted by a taint of its node`, "warn", "evicted");
+    if (resource !== "nodes" || subresource !== "status" || (verb !== "update" && verb !== "patch")) return undefined;
+    if (!byController) return this.lost.delete(name) ? note(name, `node ${name} is heard of again`, "good", "") : undefined;
+    this.lost.add(name);
     return note(name, `node ${name} is NotReady: its kubelet has not renewed its lease`, "bad", "node-lost");
-  if (resource === "pods" && verb === "delete") return note("", `pod ${namespace}/${name} is evicted by a taint of its node`, "warn", "evicted");
-  return undefined;
+  }
 }

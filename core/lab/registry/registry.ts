@@ -8,7 +8,7 @@ import { Apiservers } from "./apiservers.ts";
 import { follow } from "./follow.ts";
 import { Objects } from "./objects.ts";
 import type { Note } from "../faults/lab-faults.ts";
-import { requestNote } from "../observed/part-notes.ts";
+import { NodeNotes } from "../observed/part-notes.ts";
 
 /** News are gathered so long before windows are told. */
 const GATHER_MS = 150;
@@ -27,6 +27,7 @@ export interface RegistryOptions {
 export class Registry {
   readonly objects: Objects;
   private readonly servers: Apiservers;
+  private readonly nodeNotes = new NodeNotes();
   private looking = false;
   private timer: Timer | undefined;
   private requests: KubeRequest[] = [];
@@ -38,7 +39,7 @@ export class Registry {
 
   accept(host: string, word: ApiserverWord): void {
     const requests = this.servers.accept(host, word);
-    for (const note of requests.flatMap((request) => requestNote(request) ?? [])) this.options.onNote(note);
+    for (const note of requests.flatMap((request) => this.nodeNotes.of(request) ?? [])) this.options.onNote(note);
     if (!this.looking) return;
     this.requests.push(...requests);
     this.tellSoon();

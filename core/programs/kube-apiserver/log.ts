@@ -4,7 +4,11 @@ import type { Clock } from "../../ground/platform/clock.ts";
 export type Log = (text: string, severity?: "I" | "W" | "E" | "F") => void;
 
 export function logTo(write: (line: string) => void, clock: Clock, pid: number): Log {
+  let isOver = false;
   return (text, severity = "I") => {
+    // klog ends its program with a fatal line, so people look for the reason in the last one
+    if (isOver) return;
+    isOver = severity === "F";
     const now = new Date(clock.now());
     const two = (value: number): string => String(value).padStart(2, "0");
     const time = `${two(now.getHours())}:${two(now.getMinutes())}:${two(now.getSeconds())}.${String(now.getMilliseconds()).padStart(3, "0")}000`;

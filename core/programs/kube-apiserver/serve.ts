@@ -149,7 +149,6 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     return 1;
   }
   state.port = settings.bind.port || (server.address() as AddressInfo).port;
-  log(`Serving securely on ${settings.bind.address}:${state.port}`);
   link?.send({
     type: "hello",
     pid: process.pid,
@@ -195,7 +194,8 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   controllers.start();
   let code = 0;
   void reachEtcd(client, settings.etcd.servers, log, gone.signal).then((reached) => {
-    if (reached || state.ending) return;
+    if (state.ending) return;
+    if (reached) return log(`Serving securely on ${settings.bind.address}:${state.port}`);
     log("Error creating leases: error creating storage factory: context deadline exceeded", "F");
     code = 255;
     gone.abort();
