@@ -163,7 +163,7 @@ metadata: { name: agent, namespace: field }
 spec:
   selector: { matchLabels: { app: agent } }
   updateStrategy: { type: OnDelete }
-  template: { metadata: { labels: { app: agent } }, spec: { containers: [{ name: agent, image: fluentd }] } }
+  template: { metadata: { labels: { app: agent } }, spec: { hostNetwork: true, containers: [{ name: agent, image: fluentd, ports: [{ containerPort: 24224 }], resources: { limits: { memory: 200Mi } } }] } }
 ---
 apiVersion: batch/v1
 kind: CronJob
@@ -183,7 +183,7 @@ spec:
   externalTrafficPolicy: Local
   healthCheckNodePort: 30999
   sessionAffinity: ClientIP
-  ports: [{ port: 443, targetPort: web, appProtocol: https }]
+  ports: [{ port: 443, targetPort: web, nodePort: 30998, appProtocol: https }]
 status: { loadBalancer: { ingress: [{ ip: 192.0.2.9, ipMode: VIP }, { hostname: front.example }] } }
 ---
 apiVersion: discovery.k8s.io/v1

@@ -12,15 +12,15 @@ import { parseAllDocuments } from "yaml";
 import { type Answer, BothApiServers } from "./both-servers.ts";
 import { ADMISSION, ADMISSION_GROUND, ADMISSION_READY } from "./questions/admission.ts";
 import { EVICTIONS } from "./questions/evictions.ts";
-import { handling, making, WATCHES } from "./questions/objects.ts";
+import { handling, making, WATCHES, withStatus } from "./questions/objects.ts";
 import { homeOf, type Manifest, type Question } from "./questions/question.ts";
 import { REFUSALS } from "./questions/refusals.ts";
 import { RULES } from "./questions/rules.ts";
 
 const program = process.env["PEER_KUBE_APISERVER"];
-const objects = ["custom-type.yaml", "all-types.yaml"].flatMap((file) =>
-  parseAllDocuments(readFileSync(join(import.meta.dirname, file), "utf8")).map((document) => document.toJS() as Manifest),
-);
+const objectsOf = (file: string): Manifest[] =>
+  parseAllDocuments(readFileSync(join(import.meta.dirname, file), "utf8")).map((document) => document.toJS() as Manifest);
+const objects = ["custom-type.yaml", "all-types.yaml"].flatMap(objectsOf);
 
 /** What is drawn, counted or read from a clock; and Go's print of a whole structure, which ends some errors. */
 const CHANCE: readonly (readonly [RegExp, string])[] = [
@@ -74,12 +74,12 @@ describe.skipIf(program === undefined)(
     beforeAll(() => servers.start(), 120_000);
     afterAll(() => servers.close(), 60_000);
 
-    async function differences(questions: readonly Question[]): Promise<unknown[]> {
+    async function differences(questions: readonly Question[], leftOut = /^$/): Promise<unknown[]> {
       const found: unknown[] = [];
       for (const question of questions) {
         const [own, ours] = (await servers.both(question)).map((answer) => plain(answer)) as [Answer, Answer];
         const { except, ...asked } = question;
-        const here = apart(own, ours);
+        const here = apart(own, ours).filter((line) => !leftOut.test(line));
         if (here.length === 0 && except !== undefined) found.push({ asked, "is the same now": except });
         else if (here.length > 0 && except === undefined) found.push({ asked, "own | ours": here });
       }
@@ -131,6 +131,16 @@ describe.skipIf(program === undefined)(
 
     it("rules are the same, and what follows from a change", async () => {
       expect(await differences(RULES)).toEqual([]);
+    });
+
+    it("objects as clusters at work have them are made, given their status and listed alike", async () => {
+      for (const object of objectsOf("described.yaml")) {
+        // admission learns of what was made before, such as a priority class, a moment later
+        const trial: Question = { ...making(object), path: `${homeOf(object)}?dryRun=All` };
+        await expect.poll(async () => (await servers.both(trial))[0].body, { timeout: 30_000 }).toMatchObject({ kind: object.kind });
+        // ours does not warn of fields that are deprecated or have no effect
+        expect.soft(await differences(withStatus(object), /^\.warnings/)).toEqual([]);
+      }
     });
   },
 );

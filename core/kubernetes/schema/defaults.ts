@@ -48,9 +48,6 @@ function container(object: Json): void {
     imagePullPolicy: typeof image === "string" && tagOf(image) === "latest" ? "Always" : "IfNotPresent",
     resources: {},
   });
-  const resources = inner(object, "resources");
-  const limits = resources["limits"];
-  if (isObject(limits) && Object.keys(limits).length > 0) set(inner(resources, "requests"), limits);
 }
 
 function podSpec(object: Json): void {
@@ -62,10 +59,21 @@ function podSpec(object: Json): void {
     schedulerName: "default-scheduler",
   });
   if (object["serviceAccountName"] !== undefined) set(object, { serviceAccount: object["serviceAccountName"] });
-  if (object["hostNetwork"] === true) {
-    for (const one of [...objects(object["containers"]), ...objects(object["initContainers"])]) {
-      for (const port of objects(one["ports"])) set(port, { hostPort: port["containerPort"] });
-    }
+}
+
+/** Only a pod itself gets these, not the template of a workload. */
+function pod(object: Json): void {
+  const status = inner(object, "status");
+  set(status, { phase: "Pending" });
+  if (status["podIP"] !== undefined && status["podIP"] !== "") set(status, { podIPs: [{ ip: status["podIP"] }] });
+  const { spec } = object;
+  if (!isObject(spec)) return;
+  set(spec, { enableServiceLinks: true });
+  for (const one of [...objects(spec["containers"]), ...objects(spec["initContainers"])]) {
+    const resources = inner(one, "resources");
+    const limits = resources["limits"];
+    if (isObject(limits) && Object.keys(limits).length > 0) set(inner(resources, "requests"), limits);
+    if (spec["hostNetwork"] === true) for (const port of objects(one["ports"])) set(port, { hostPort: port["containerPort"] });
   }
 }
 
@@ -139,7 +147,7 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
     const metadata = inner(namespace, "metadata");
     if (metadata["name"] !== undefined) set(inner(metadata, "labels"), { "kubernetes.io/metadata.name": metadata["name"] });
   },
-  "core.Pod": (pod) => set(inner(pod, "status"), { phase: "Pending" }),
+  "core.Pod": pod,
   "core.ReplicationController": (object) => {
     const spec = inner(object, "spec");
     set(spec, { replicas: 1 });
@@ -172,8 +180,9 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   "apps.StatefulSetSpec": (spec) => {
     set(spec, { replicas: 1, revisionHistoryLimit: 10, podManagementPolicy: "OrderedReady" });
     const strategy = inner(spec, "updateStrategy");
-    set(strategy, { type: "RollingUpdate" });
-    if (strategy["type"] === "RollingUpdate") set(inner(strategy, "rollingUpdate"), { partition: 0 });
+    // who names the type and no more has no partition
+    if ((strategy["type"] ?? "") === "") set(strategy, { type: "RollingUpdate", rollingUpdate: {} });
+    if (strategy["type"] === "RollingUpdate") ifThere(strategy, "rollingUpdate", { partition: 0 });
     set(inner(spec, "persistentVolumeClaimRetentionPolicy"), { whenDeleted: "Retain", whenScaled: "Retain" });
   },
   "autoscaling.HorizontalPodAutoscaler": (object) => {
@@ -274,15 +283,6 @@ function defaultFromSchema(schema: Json, value: unknown): void {
 /** Fills in what Kubernetes would. @param schema of a custom resource, for its own defaults */
 export function applyDefaults(object: KubeObject, schema?: Schema): void {
   const message = messageOf(object.apiVersion, object.kind);
-  if (message !== undefined) {
-    defaultMessage(message, object);
-    if (isObject(object["spec"])) enableServiceLinks(object);
-  } else if (schema?.openapi !== undefined) {
-    defaultFromSchema(schema.openapi, object);
-  }
-}
-
-/** Only a pod itself gets this one, not the template of a workload. */
-function enableServiceLinks(object: KubeObject): void {
-  if (object.kind === "Pod" && isObject(object["spec"])) set(object["spec"], { enableServiceLinks: true });
+  if (message !== undefined) defaultMessage(message, object);
+  else if (schema?.openapi !== undefined) defaultFromSchema(schema.openapi, object);
 }

@@ -60,6 +60,12 @@ const accessModes = (object: KubeObject, path: string): string =>
     .map((mode) => MODES[mode])
     .join(",");
 
+/** Objects from before the field have it as an annotation. */
+const storageClass = column(
+  "StorageClass",
+  (object) => object.metadata.annotations?.["volume.beta.kubernetes.io/storage-class"] ?? textAt(object, "spec.storageClassName"),
+);
+
 /** What a pod's containers say about it; the phase where they say nothing. */
 function podStatus(pod: KubeObject): string {
   let reason = textAt(pod, "status.reason") || textAt(pod, "status.phase") || "Unknown";
@@ -86,6 +92,20 @@ function podStatus(pod: KubeObject): string {
     reason = maps(pod, "status.conditions").some((one) => one["type"] === "Ready" && one["status"] === "True") ? "Running" : "NotReady";
   if (pod.metadata.deletionTimestamp === undefined) return reason;
   return textAt(pod, "status.reason") === "NodeLost" ? "Unknown" : "Terminating";
+}
+
+/** Sidecars count among a pod's containers. */
+function readyContainers(pod: KubeObject): string {
+  const sidecars = maps(pod, "spec.initContainers").filter((one) => one["restartPolicy"] === "Always");
+  const beside = maps(pod, "status.initContainerStatuses").filter((status) => sidecars.some(({ name }) => name === status["name"]));
+  const ready = [...maps(pod, "status.containerStatuses"), ...beside].filter((one) => one["ready"] === true);
+  return `${ready.length}/${maps(pod, "spec.containers").length + sidecars.length}`;
+}
+
+function readinessGates(pod: KubeObject): string {
+  const gates = maps(pod, "spec.readinessGates");
+  const open = gates.filter(({ conditionType }) => maps(pod, "status.conditions").some(({ type, status }) => type === conditionType && status === "True"));
+  return gates.length === 0 ? NONE : `${open.length}/${gates.length}`;
 }
 
 function restarts(pod: KubeObject, now: number): string {
@@ -161,6 +181,7 @@ function servicePorts(service: KubeObject): string {
 }
 
 const SHOWN = 3;
+const firstOf = (all: readonly unknown[]): string => `${all.slice(0, SHOWN).join(",")}${all.length > SHOWN ? ` + ${all.length - SHOWN} more...` : ""}`;
 
 function endpoints(object: KubeObject): string {
   const all = maps(object, "subsets").flatMap((subset) => {
@@ -168,8 +189,7 @@ function endpoints(object: KubeObject): string {
     const addresses = maps(subset, "addresses").map((one) => textAt(one, "ip"));
     return ports.length === 0 ? addresses : ports.flatMap((port) => addresses.map((address) => `${address}:${textAt(port, "port")}`));
   });
-  if (all.length === 0) return NONE;
-  return all.length > SHOWN ? `${all.slice(0, SHOWN).join(",")} + ${all.length - SHOWN} more...` : all.join(",");
+  return firstOf(all) || NONE;
 }
 
 /** What an autoscaler goes by: how it is, and how it should be. */
@@ -261,20 +281,22 @@ function lastSeen(event: KubeObject, now: number): string {
 
 const involved = (event: KubeObject): string => `${textAt(event, "involvedObject.kind").toLowerCase()}/${textAt(event, "involvedObject.name")}`;
 const source = (event: KubeObject): string =>
-  [textAt(event, "source.component") || textAt(event, "reportingComponent"), textAt(event, "source.host")].filter((one) => one !== "").join(", ");
+  [textAt(event, "source.component") || textAt(event, "reportingComponent"), textAt(event, "source.host") || textAt(event, "reportingInstance")]
+    .filter((one) => one !== "")
+    .join(", ");
 
 /** By "plural.group". */
 export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
   pods: [
     NAME,
-    column("Ready", (pod) => `${maps(pod, "status.containerStatuses").filter((one) => one["ready"] === true).length}/${maps(pod, "spec.containers").length}`),
+    column("Ready", readyContainers),
     column("Status", podStatus),
     column("Restarts", restarts),
     AGE,
     wideText("IP", "status.podIP"),
     wideText("Node", "spec.nodeName"),
     wideText("Nominated Node", "status.nominatedNodeName"),
-    wide("Readiness Gates", (pod) => (maps(pod, "spec.readinessGates").length === 0 ? NONE : `0/${maps(pod, "spec.readinessGates").length}`)),
+    wide("Readiness Gates", readinessGates),
   ],
   "deployments.apps": [
     NAME,
@@ -388,21 +410,8 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
   "endpointslices.discovery.k8s.io": [
     NAME,
     text("AddressType", "addressType"),
-    column(
-      "Ports",
-      (slice) =>
-        maps(slice, "ports")
-          .map((port) => textAt(port, "port"))
-          .join(",") || "<unset>",
-    ),
-    column(
-      "Endpoints",
-      (slice) =>
-        maps(slice, "endpoints")
-          .flatMap((one) => listAt(one, "addresses"))
-          .slice(0, SHOWN)
-          .join(",") || "<unset>",
-    ),
+    column("Ports", (slice) => firstOf(maps(slice, "ports").map((port) => textAt(port, "port"))) || "<unset>"),
+    column("Endpoints", (slice) => firstOf(maps(slice, "endpoints").flatMap((one) => listAt(one, "addresses"))) || "<unset>"),
     AGE,
   ],
   configmaps: [NAME, size("Data", "string", "data", "binaryData"), AGE],
@@ -422,7 +431,7 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     wide("Source", source),
     column("Message", (event) => textAt(event, "message").trim()),
     wide("First Seen", (event, now) => age(textAt(event, "firstTimestamp") || textAt(event, "eventTime"), now)),
-    wide("Count", (event) => numberAt(event, "count", 1)),
+    wide("Count", (event) => numberAt(event, "series.count", 0) || numberAt(event, "count", 1)),
     { ...NAME, wide: true },
   ],
   "customresourcedefinitions.apiextensions.k8s.io": [NAME, created],
@@ -438,7 +447,7 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
       column("Claim", (volume) =>
         at(volume, "spec.claimRef") === undefined ? "" : `${textAt(volume, "spec.claimRef.namespace")}/${textAt(volume, "spec.claimRef.name")}`,
       ),
-      text("StorageClass", "spec.storageClassName", ""),
+      storageClass,
     ],
     ...[
       text("VolumeAttributesClass", "spec.volumeAttributesClassName", "<unset>"),
@@ -454,10 +463,7 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
       text("Volume", "spec.volumeName", ""),
       column("Capacity", (claim) => (textAt(claim, "spec.volumeName") === "" ? "" : textAt(claim, "status.capacity.storage") || "0")),
     ],
-    ...[
-      column("Access Modes", (claim) => (textAt(claim, "spec.volumeName") === "" ? "" : accessModes(claim, "status.accessModes"))),
-      text("StorageClass", "spec.storageClassName", ""),
-    ],
+    ...[column("Access Modes", (claim) => (textAt(claim, "spec.volumeName") === "" ? "" : accessModes(claim, "status.accessModes"))), storageClass],
     ...[text("VolumeAttributesClass", "spec.volumeAttributesClassName", "<unset>"), AGE, wideText("VolumeMode", "spec.volumeMode", "<unset>")],
   ],
   "storageclasses.storage.k8s.io": [

@@ -35,7 +35,7 @@ export function labelSelectorText(selector: LabelSelector): string {
     .map(({ key, operator, values }) => {
       if (operator === "exists") return key;
       if (operator === "!") return `!${key}`;
-      return operator === "in" || operator === "notin" ? `${key} ${operator} (${values.join(",")})` : `${key}${operator}${values[0] ?? ""}`;
+      return operator === "in" || operator === "notin" ? `${key} ${operator} (${values.toSorted().join(",")})` : `${key}${operator}${values[0] ?? ""}`;
     })
     .join(",");
 }

@@ -53,7 +53,8 @@ const pods: Strategy = {
     }
     const tolerations = listAt(spec, "tolerations").filter(isMap);
     for (const key of ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]) {
-      if (!tolerations.some((one) => one["key"] === key && one["effect"] === "NoExecute"))
+      // without a key or an effect, a toleration is one for all
+      if (!tolerations.some((one) => [key, ""].includes(textAt(one, "key")) && ["NoExecute", ""].includes(textAt(one, "effect"))))
         tolerations.push({ key, operator: "Exists", effect: "NoExecute", tolerationSeconds: EVICTED_AFTER_S });
     }
     spec["tolerations"] = tolerations;
@@ -189,6 +190,11 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
   persistentvolumeclaims: {
     create(claim) {
       claim["status"] = { phase: "Pending" };
+      // an older field and a newer one say the same
+      const spec = part(claim, "spec");
+      const source = spec["dataSource"] ?? spec["dataSourceRef"];
+      if (source !== undefined && textAt(source, "namespace") === "")
+        for (const field of ["dataSource", "dataSourceRef"]) spec[field] ??= structuredClone(source);
       protect(claim, "kubernetes.io/pvc-protection");
     },
   },
@@ -210,7 +216,7 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
 function isCounted(type: ServedType): boolean {
   return (
     type.custom ||
-    type.plural === "replicationcontrollers" ||
+    ["replicationcontrollers", "endpointslices"].includes(type.plural) ||
     ["apps", "batch", "networking.k8s.io", "policy", "scheduling.k8s.io", "admissionregistration.k8s.io", "apiextensions.k8s.io"].includes(type.group)
   );
 }

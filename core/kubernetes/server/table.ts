@@ -37,7 +37,7 @@ export function tableOf(type: ServedType, objects: readonly KubeObject[], metada
     rows: objects.map((object) => ({
       cells: columns.map((column) => column.cell(type.form?.toStored(object) ?? object, now)),
       ...(form.include === "None"
-        ? {}
+        ? { object: null }
         : { object: form.include === "Object" ? object : { kind: "PartialObjectMetadata", apiVersion: form.apiVersion, metadata: object.metadata } }),
     })),
   };

@@ -18,6 +18,14 @@ export function making(object: Manifest): Question {
   return { method: "POST", path: `${homeOf(object)}?fieldManager=kubectl-create&fieldValidation=Strict`, body: object };
 }
 
+/** It is made, gets the status that its file says, and is shown as `kubectl get` asks for it. */
+export function withStatus(object: Manifest): readonly Question[] {
+  const { status, ...wanted } = object;
+  const path = `${homeOf(object)}/${object.metadata.name}`;
+  const told: Question = { method: "PATCH", path: `${path}/status?fieldManager=k`, type: MERGE, body: { status } };
+  return [making(wanted as Manifest), ...(status === undefined ? [] : [told]), { method: "GET", path: `${path}?includeObject=None`, accept: TABLE }];
+}
+
 export function handling(object: Manifest): readonly Question[] {
   const home = homeOf(object);
   const { metadata, kind } = object;
