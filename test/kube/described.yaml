@@ -1,12 +1,17 @@
 # Objects as clusters at work have them, each with the status that it is to keep: somebody who opens a snapshot meets these.
 apiVersion: v1
 kind: Namespace
-metadata: { name: field }
+metadata: { name: field, labels: { team: a, team-size: "3" } }
 ---
 apiVersion: v1
 kind: ServiceAccount
 metadata: { name: default, namespace: field }
 imagePullSecrets: [{ name: pull }]
+---
+apiVersion: v1
+kind: Secret
+metadata: { name: unfilled, namespace: field }
+data: { key: null }
 ---
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
@@ -134,10 +139,10 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: { name: spread, namespace: field }
 spec:
-  selector: { matchExpressions: [{ key: app, operator: In, values: [spread, b] }], matchLabels: { z: "1" } }
+  selector: { matchExpressions: [{ key: app, operator: In, values: [spread, b] }], matchLabels: { z: "1", z-a: "2" } }
   strategy: { type: Recreate }
   template:
-    metadata: { labels: { app: spread, z: "1" } }
+    metadata: { labels: { app: spread, z: "1", z-a: "2" } }
     spec:
       topologySpreadConstraints: [{ maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule }]
       containers: [{ name: app, image: nginx, env: [{ name: CPUS, valueFrom: { resourceFieldRef: { resource: limits.cpu } } }] }]
@@ -154,7 +159,10 @@ spec:
   serviceName: db
   selector: { matchLabels: { app: db } }
   updateStrategy: { type: RollingUpdate }
-  template: { metadata: { labels: { app: db } }, spec: { containers: [{ name: db, image: postgres }] } }
+  template:
+    metadata: { labels: { app: db } }
+    spec: { serviceAccount: default, containers: [{ name: db, image: postgres }], volumes: [{ name: data, emptyDir: {} }] }
+  volumeClaimTemplates: [{ metadata: { name: data }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }]
 status: { observedGeneration: 1, replicas: 3, readyReplicas: 3, updatedReplicas: 1, currentReplicas: 2, currentRevision: db-1, updateRevision: db-2 }
 ---
 apiVersion: apps/v1
@@ -272,6 +280,7 @@ metadata: { name: copy, namespace: field }
 spec:
   accessModes: [ReadWriteOnce]
   volumeMode: Block
+  volumeName: near
   resources: { requests: { storage: 1Gi } }
   dataSource: { apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: nightly }
 status:

@@ -58,7 +58,9 @@ function podSpec(object: Json): void {
     securityContext: {},
     schedulerName: "default-scheduler",
   });
-  if (object["serviceAccountName"] !== undefined) set(object, { serviceAccount: object["serviceAccountName"] });
+  // the second is the older name of the first
+  const account = object["serviceAccountName"] ?? object["serviceAccount"];
+  if (account !== undefined) Object.assign(object, { serviceAccountName: account, serviceAccount: account });
 }
 
 /** Only a pod itself gets these, not the template of a workload. */

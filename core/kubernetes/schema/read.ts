@@ -129,7 +129,7 @@ class Reading {
   }
 
   private empty(type: FieldType): unknown {
-    if (type.kind === "scalar") return ZERO[type.scalar];
+    if (type.kind === "scalar") return ZERO[type.scalar] ?? "";
     return type.kind === "message" ? {} : null;
   }
 

@@ -127,9 +127,10 @@ function podTemplate(findings: Findings, spec: Json): void {
   const template = part(spec, "template");
   validateLabels(findings, "spec.template.labels", part(part(template, "metadata"), "labels"));
   const pod = part(template, "spec");
-  // a stateful set's claims are volumes of its pods
+  // a stateful set's claims are volumes of its pods, in place of those with their names
   const claims = items(spec["volumeClaimTemplates"]).map((claim) => ({ name: part(claim, "metadata")["name"], persistentVolumeClaim: { claimName: "x" } }));
-  validatePodSpec(findings, "spec.template.spec", claims.length === 0 ? pod : { ...pod, volumes: [...items(pod["volumes"]), ...claims] });
+  const others = items(pod["volumes"]).filter(({ name }) => !claims.some((claim) => claim.name === name));
+  validatePodSpec(findings, "spec.template.spec", claims.length === 0 ? pod : { ...pod, volumes: [...others, ...claims] });
   const policy = pod["restartPolicy"];
   if (policy !== undefined && policy !== "Always")
     findings.add("FieldValueNotSupported", "spec.template.spec.restartPolicy", 'supported values: "Always"', policy);

@@ -142,12 +142,12 @@ export function controllerOf({ object }: Info): string {
   return owner === undefined ? "" : `${owner.kind}/${owner.name}`;
 }
 
-/** Sorted, "key=value" each. */
-export function pairsOf(map: unknown): string[] {
+/** Sorted by key, "key=value" each. */
+function pairsOf(map: unknown): string[] {
   return isObject(map)
     ? Object.entries(map)
+        .sort(([a], [b]) => byText(a, b))
         .map(([key, value]) => `${key}=${textOf(value)}`)
-        .sort()
     : [];
 }
 
@@ -156,11 +156,12 @@ export const pairsText = (map: unknown): string => pairsOf(map).join(",") || "<n
 
 /** A label selector as one text: "app=web,tier in (a,b)"; "<none>" where it chooses all. */
 export function selectorText(selector: unknown): string {
+  const keyOf = (requirement: string): string => /[^!= ]+/.exec(requirement)?.[0] ?? "";
   const labels = isObject(selector) ? pairsOf(selector["matchLabels"]) : [];
   const expressions = mapsAt(selector, "matchExpressions").map((one) => {
     const [key, operator] = [textAt(one, "key"), textAt(one, "operator")];
     const values = Array.isArray(one["values"]) ? `(${[...one["values"]].map(textOf).sort().join(",")})` : "";
     return operator === "Exists" ? key : operator === "DoesNotExist" ? `!${key}` : `${key} ${operator === "In" ? "in" : "notin"} ${values}`;
   });
-  return [...labels, ...expressions].sort().join(",") || "<none>";
+  return [...labels, ...expressions].sort((a, b) => byText(keyOf(a), keyOf(b))).join(",") || "<none>";
 }

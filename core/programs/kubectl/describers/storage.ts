@@ -1,5 +1,5 @@
 /** Claims, the volumes that they are bound to, and where those come from. */
-import { at, type KubeObject, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
+import { at, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
 import { ago, type Describer, type Page, pairsText, timeText } from "./page.ts";
 import { describeVolumeSource } from "./volumes.ts";
@@ -13,8 +13,8 @@ function accessModes(object: unknown, path: string): string {
 }
 
 /** Objects from before the field have it as an annotation. */
-const classOf = (object: KubeObject): string =>
-  object.metadata.annotations?.["volume.beta.kubernetes.io/storage-class"] ?? textAt(object, "spec.storageClassName");
+export const classOf = (object: unknown): string =>
+  textOf(mapAt(object, "metadata.annotations")["volume.beta.kubernetes.io/storage-class"] ?? at(object, "spec.storageClassName"));
 
 function status(page: Page, object: { readonly metadata: { readonly deletionTimestamp?: string | undefined } }): void {
   const gone = object.metadata.deletionTimestamp;
@@ -34,7 +34,7 @@ export const describeClaim: Describer = async (page, info, session) => {
   page.annotations("Annotations", object.metadata.annotations);
   finalizers(page, object);
   const bound = textAt(object, "spec.volumeName") !== "";
-  page.line(0, "Capacity:", bound ? textAt(object, "status.capacity.storage") : "");
+  page.line(0, "Capacity:", bound ? textAt(object, "status.capacity.storage") || "0" : "");
   page.line(0, "Access Modes:", bound ? accessModes(object, "status.accessModes") : "");
   page.line(0, "VolumeMode:", textAt(object, "spec.volumeMode"));
   const source = mapAt(object, "spec.dataSource");

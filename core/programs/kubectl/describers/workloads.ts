@@ -4,6 +4,7 @@ import { at, type Json, mapsAt, numberAt, textAt } from "../objects/json.ts";
 import type { Session } from "../session.ts";
 import { controllerOf, type Describer, selectorText, timeText } from "./page.ts";
 import { describeTemplate } from "./pod.ts";
+import { classOf } from "./storage.ts";
 
 const REVISION = "deployment.kubernetes.io/revision";
 const number = (object: unknown, path: string): string => String(numberAt(object, path));
@@ -118,7 +119,7 @@ export const describeStatefulSet: Describer = async (page, info, session) => {
   page.line(0, "Volume Claims:", ...(claims.length === 0 ? ["<none>"] : []));
   for (const claim of claims) {
     page.line(1, "Name:", textAt(claim, "metadata.name"));
-    page.line(1, "StorageClass:", textAt(claim, "spec.storageClassName"));
+    page.line(1, "StorageClass:", classOf(claim));
     page.labels("  Labels", at(claim, "metadata.labels"));
     page.labels("  Annotations", at(claim, "metadata.annotations"));
     page.line(1, "Capacity:", textAt(claim, "spec.resources.requests.storage") || "<default>");
