@@ -1,4 +1,5 @@
 /** Where a channel dials: etcd's client endpoints, `https://host:port`, `http://...`, bare `host:port` or `unix:path`. */
+import { goError } from "../../ground/platform/system-words.ts";
 import { type NetConnectOpts } from "node:net";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import { tlsErrorText } from "../../ground/tls/tls-words.ts";
@@ -66,20 +67,11 @@ export function handshakeFailure(error: Error): string {
 
 /** grpc-go's words for a connection that could not be made; people search for them. */
 export function dialFailure(endpoint: Endpoint, error: NodeJS.ErrnoException): string {
-  const words: Readonly<Record<string, string>> = {
-    ECONNREFUSED: "connection refused",
-    ECONNRESET: "connection reset by peer",
-    EHOSTUNREACH: "no route to host",
-    ENETUNREACH: "network is unreachable",
-    ETIMEDOUT: "i/o timeout",
-    ENOENT: "no such file or directory",
-    EACCES: "permission denied",
-  };
   const code = error.code ?? "";
   const reason =
     code === "ENOTFOUND" || code === "EAI_AGAIN"
       ? `tcp: lookup ${"host" in endpoint.target ? endpoint.target.host : ""}: no such host`
-      : `${"path" in endpoint.target ? `unix ${endpoint.target.path}` : `tcp ${endpoint.authority}`}: ${code === "ETIMEDOUT" ? "i/o timeout" : `connect: ${words[code] ?? error.message}`}`;
+      : `${"path" in endpoint.target ? `unix ${endpoint.target.path}` : `tcp ${endpoint.authority}`}: ${code === "ETIMEDOUT" ? "i/o timeout" : `connect: ${goError(error)}`}`;
   return notDialled(reason);
 }
 

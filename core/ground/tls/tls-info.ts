@@ -6,7 +6,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import type { SecureContextOptions, SecureVersion } from "node:tls";
 import { cipherList } from "./cipher-suites.ts";
 import { readFileSync } from "../platform/rights/fs.ts";
-import { unreadWords } from "../platform/unread-words.ts";
+import { unreadWords } from "../platform/system-words.ts";
 
 /** TLS cannot be set up with this; the message is Go's or etcd's. */
 export class TlsError extends Error {

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync } from "../../ground/platform/rights/fs.ts";
 import { ROOT, type User } from "../../ground/platform/rights/user.ts";
-import { fileError } from "../../programs/text/file-errors.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 import { Accounts } from "../shell/accounts.ts";
 import type { HostFiles } from "../shell/world.ts";
 import type { UnitFile } from "./unit-file.ts";

@@ -1,4 +1,5 @@
 /** kubeconfig files as the parts of a cluster read them and kubeadm writes them: one server, and who one is to it. */
+import { goError } from "../../ground/platform/system-words.ts";
 import { posix } from "node:path";
 import { parse } from "yaml";
 import { at, listAt, textAt } from "../server/kube-object.ts";
@@ -25,10 +26,7 @@ export function readAccess(file: string, read: (path: string) => string): Access
     try {
       return read(path);
     } catch (error) {
-      const { code } = error as NodeJS.ErrnoException;
-      throw new KubeconfigError(words(code === "ENOENT" ? "no such file or directory" : code === "EISDIR" ? "is a directory" : "permission denied"), {
-        cause: error,
-      });
+      throw new KubeconfigError(words(goError(error)), { cause: error });
     }
   };
   const written = text(file, (why) => `stat ${file}: ${why}`);

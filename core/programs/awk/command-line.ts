@@ -1,7 +1,8 @@
 /** awk's options, and what is left of its words. */
+import { fileError } from "../../ground/platform/system-words.ts";
 import type { ProgramIo } from "../program.ts";
 import { textOfBytes } from "./bytes.ts";
-import { Fault, reasonOf } from "./faults.ts";
+import { Fault } from "./faults.ts";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
 
 export interface CommandLine {
@@ -65,7 +66,7 @@ function programFile(path: ProgramIo["path"], name: string): string {
   try {
     return textOfBytes(readFileSync(path(name)));
   } catch (error) {
-    throw new Fault(`cannot open ${name} (${reasonOf(error)})`, { cause: error });
+    throw new Fault(`cannot open ${name} (${fileError(error)})`, { cause: error });
   }
 }
 

@@ -1,6 +1,7 @@
 /** What `getline` reads from: files and commands, each opened by its first use. And standard input, which all uses share. */
+import { fileError } from "../../ground/platform/system-words.ts";
 import type { ProgramIo } from "../program.ts";
-import { Fault, reasonOf } from "./faults.ts";
+import { Fault } from "./faults.ts";
 import type { PatternStore } from "./pattern.ts";
 import { Pipe } from "./pipe.ts";
 import { RecordReader, type Source } from "./record-reader.ts";
@@ -98,7 +99,7 @@ function readInto(file: number, bytes: Buffer): number {
   try {
     return readSync(file, bytes);
   } catch (error) {
-    throw new Fault(`read error (${reasonOf(error)})`, { cause: error });
+    throw new Fault(`read error (${fileError(error)})`, { cause: error });
   }
 }
 

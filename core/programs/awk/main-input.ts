@@ -1,6 +1,7 @@
 /** The records of the files that ARGV names, or of standard input where it names none. */
+import { fileError } from "../../ground/platform/system-words.ts";
 import { unescaped } from "./escapes.ts";
-import { Fault, reasonOf } from "./faults.ts";
+import { Fault } from "./faults.ts";
 import type { Inputs } from "./inputs.ts";
 import type { RecordReader } from "./record-reader.ts";
 import type { Variables } from "./variables.ts";
@@ -69,7 +70,7 @@ export class MainInput {
       this.reader = input.reader;
       this.close = () => input.close();
     } catch (error) {
-      throw new Fault(`cannot open ${name} (${reasonOf(error)})`, { cause: error });
+      throw new Fault(`cannot open ${name} (${fileError(error)})`, { cause: error });
     }
     this.anyFile = true;
     this.variables.FILENAME.value = name;

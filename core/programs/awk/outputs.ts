@@ -1,8 +1,9 @@
 /** Where `print` goes: the program's own streams, files and commands. */
+import { fileError } from "../../ground/platform/system-words.ts";
 import type { ProgramIo } from "../program.ts";
 import { writeWhole } from "../text/write-whole.ts";
 import { bytesOfText } from "./bytes.ts";
-import { Fault, reasonOf } from "./faults.ts";
+import { Fault } from "./faults.ts";
 import { Pipe } from "./pipe.ts";
 import type { Direction } from "./syntax.ts";
 import { closeSync, openSync } from "../../ground/platform/rights/fs.ts";
@@ -115,7 +116,7 @@ export class Outputs {
         () => (closeSync(file), 0),
       );
     } catch (error) {
-      throw new Fault(`cannot open "${name}" for output (${reasonOf(error)})`, { cause: error });
+      throw new Fault(`cannot open "${name}" for output (${fileError(error)})`, { cause: error });
     }
   }
 }
@@ -124,6 +125,6 @@ function writeNamed(file: number, bytes: Buffer, name: string): void {
   try {
     writeWhole(file, bytes);
   } catch (error) {
-    throw new Fault(`write failure on "${name}" (${reasonOf(error)})`, { cause: error });
+    throw new Fault(`write failure on "${name}" (${fileError(error)})`, { cause: error });
   }
 }

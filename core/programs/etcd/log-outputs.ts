@@ -1,4 +1,5 @@
 /** Where log lines go (embed/config_logging.go): standard streams, files, files that rotate, systemd's journal. */
+import { goError } from "../../ground/platform/system-words.ts";
 import { spawn } from "node:child_process";
 import { RotatingFile } from "./rotating-file.ts";
 import { existsSync, openSync, writeSync } from "../../ground/platform/rights/fs.ts";
@@ -46,18 +47,13 @@ function open(name: string): number {
   try {
     return openSync(name.replace(/^file:\/\//, ""), "a", 0o666);
   } catch (error) {
-    throw new LogOutputError(`open sink ${JSON.stringify(name)}: open ${name}: ${reasonOf(error as NodeJS.ErrnoException)}`, { cause: error });
+    throw new LogOutputError(`open sink ${JSON.stringify(name)}: open ${name}: ${goError(error)}`, { cause: error });
   }
 }
 
 function rotating(name: string, rotation: RotationSettings): LogWriter {
   const file = new RotatingFile(name, rotation);
   return (line) => file.write(line);
-}
-
-function reasonOf(error: NodeJS.ErrnoException): string {
-  const words: Readonly<Record<string, string>> = { ENOENT: "no such file or directory", EACCES: "permission denied", EISDIR: "is a directory" };
-  return words[error.code ?? ""] ?? error.message;
 }
 
 /**

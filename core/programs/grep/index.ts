@@ -2,7 +2,7 @@
 import type { Program, ProgramIo } from "../program.ts";
 import { textOf } from "../text/bytes.ts";
 import { ExpressionError } from "../text/expression-error.ts";
-import { fileError } from "../text/file-errors.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 import { isStandardInput, piecesOf } from "../text/input.ts";
 import { TextOutput } from "../text/output.ts";
 import { HELP, VERSION } from "./help.ts";

@@ -1,7 +1,7 @@
 /** What is to be searched: files as they were named, and all that lies in folders. */
 import type { ProgramIo } from "../program.ts";
 import { isStandardInput } from "../text/input.ts";
-import { fileError } from "../text/file-errors.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 import { isLeftOut } from "./globs.ts";
 import type { Glob, GrepOptions } from "./options.ts";
 import { readdirSync, statSync, type Stats } from "../../ground/platform/rights/fs.ts";

@@ -2,7 +2,7 @@
 import { gunzipSync } from "node:zlib";
 import type { Program, ProgramIo } from "../program.ts";
 import { piecesOf } from "../text/input.ts";
-import { fileError } from "../text/file-errors.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 import { grepAs, ReadError } from "./index.ts";
 
 const PACKED = Buffer.from([0x1f, 0x8b]);

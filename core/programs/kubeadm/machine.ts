@@ -1,4 +1,5 @@
 /** The host as kubeadm has it: its files, its commands, its name and address, and time to wait. */
+import { goWords } from "../../ground/platform/system-words.ts";
 import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
@@ -132,14 +133,7 @@ export async function wrapped<T>(words: string, work: Promise<T>): Promise<T> {
 /** Something that a user can be told of, and no defect. */
 export const isFailure = (error: unknown): error is Error => error instanceof Error && "code" in error && error.name !== "AbortError";
 
-const SYSTEM_WORDS: Readonly<Record<string, string>> = {
-  ENOENT: "no such file or directory",
-  EACCES: "permission denied",
-  EISDIR: "is a directory",
-  ENOTDIR: "not a directory",
-};
-
 export function failureText(error: NodeJS.ErrnoException): string {
-  const words = SYSTEM_WORDS[error.code ?? ""];
-  return words === undefined ? error.message : `open ${error.path ?? ""}: ${words}`;
+  const words = error.path === undefined ? undefined : goWords(error);
+  return words === undefined ? error.message : `open ${error.path}: ${words}`;
 }

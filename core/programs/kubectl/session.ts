@@ -1,6 +1,6 @@
 /** One call of kubectl: its flags, its streams, and, from when they are needed, its configuration, connection and the server's resources. */
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
-import { unreadWords } from "../../ground/platform/unread-words.ts";
+import { unreadWords } from "../../ground/platform/system-words.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
 import { ApiClient } from "./connection/api-client.ts";

@@ -1,16 +1,8 @@
 /** Where openssl's commands read from and write to. */
+import { fileError } from "../../ground/platform/system-words.ts";
 import type { ProgramIo } from "../program.ts";
 import { OpensslError } from "./options.ts";
 import { readFileSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
-
-const REASONS: Readonly<Record<string, string>> = {
-  ENOENT: "No such file or directory",
-  EISDIR: "Is a directory",
-  ENOTDIR: "Not a directory",
-  EACCES: "Permission denied",
-};
-
-const reasonOf = (error: unknown): string => REASONS[(error as NodeJS.ErrnoException).code ?? ""] ?? (error as Error).message;
 
 const isStdin = (file: string | undefined): file is undefined | "-" => file === undefined || file === "-" || file === "/dev/stdin";
 
@@ -26,7 +18,7 @@ export async function openInput(io: ProgramIo, file: string | undefined, then = 
   try {
     return readFileSync(io.path(file));
   } catch (error) {
-    throw new OpensslError(`Can't open "${file}" for reading, ${reasonOf(error)}${then === "" ? "" : `\n${then}`}`);
+    throw new OpensslError(`Can't open "${file}" for reading, ${fileError(error)}${then === "" ? "" : `\n${then}`}`);
   }
 }
 
@@ -49,7 +41,7 @@ function write(io: ProgramIo, file: string | undefined, data: string | Buffer, m
   try {
     writeFileSync(io.path(file), data, { mode });
   } catch (error) {
-    throw new OpensslError(`${prefix}Can't open "${file}" for writing, ${reasonOf(error)}`);
+    throw new OpensslError(`${prefix}Can't open "${file}" for writing, ${fileError(error)}`);
   }
 }
 

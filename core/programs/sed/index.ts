@@ -1,7 +1,7 @@
 /** sed: lines changed by a script as they pass. */
 import type { Program, ProgramIo } from "../program.ts";
 import { textOf } from "../text/bytes.ts";
-import { fileError } from "../text/file-errors.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 import { isStandardInput, piecesOf, wholeOf } from "../text/input.ts";
 import { SedError } from "./errors.ts";
 import { HELP, VERSION } from "./help.ts";

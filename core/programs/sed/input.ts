@@ -1,7 +1,7 @@
 /** The lines of all files, one behind the other. */
 import type { ProgramIo } from "../program.ts";
 import { bytesOf, textOf } from "../text/bytes.ts";
-import { fileError } from "../text/file-errors.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 import { isStandardInput, linesOf, piecesOf } from "../text/input.ts";
 import { SedError } from "./errors.ts";
 import type { SedOptions } from "./options.ts";

@@ -3,7 +3,7 @@ import { writeWhole } from "../text/write-whole.ts";
 import { randomBytes } from "node:crypto";
 import { basename, dirname, join } from "node:path";
 import type { ProgramIo, ProgramOutput } from "../program.ts";
-import { fileError } from "../text/file-errors.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 import { TextOutput } from "../text/output.ts";
 import { SedError } from "./errors.ts";
 import { chmodSync, closeSync, copyFileSync, keepOwner, openSync, renameSync, statSync, writeFileSync } from "../../ground/platform/rights/fs.ts";

@@ -4,7 +4,7 @@ import { type Document, parseAllDocuments } from "yaml";
 import { writeFileSync } from "../../ground/platform/rights/fs.ts";
 import { jq } from "../jq/index.ts";
 import type { ProgramIo, ProgramOutput } from "../program.ts";
-import { fileError } from "../text/file-errors.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 import { Arguments } from "../text/getopt.ts";
 import { changed, fromJson, jsonOf, YAML_OPTIONS, yamlOf } from "./documents.ts";
 

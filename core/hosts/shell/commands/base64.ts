@@ -1,5 +1,5 @@
 /** base64 and base32 as GNU's, in lines of 76 characters. */
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { named } from "./quoted.ts";

@@ -2,7 +2,7 @@
 import { writeWhole } from "../../../programs/text/write-whole.ts";
 import { isStandardInput, piecesOf } from "../../../programs/text/input.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { mustHaveSpace, syncFile } from "./felt-faults.ts";
 import { openMade, writeMade } from "./made.ts";

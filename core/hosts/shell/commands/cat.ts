@@ -1,7 +1,7 @@
 /** cat and tee: what they read goes on as it comes. */
 import { writeWhole } from "../../../programs/text/write-whole.ts";
 import { closeSync } from "node:fs";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { openMade } from "./made.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";

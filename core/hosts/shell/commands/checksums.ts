@@ -1,7 +1,7 @@
 /** md5sum, sha256sum and their like, which also check what they once wrote; cksum and sum, which only count. */
 import { createHash } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { piecesOf } from "../../../programs/text/input.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";

@@ -1,5 +1,5 @@
 /** chmod: who may read keys and run scripts. */
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { maskOf } from "./made.ts";
 import { changedMode, letters } from "./modes.ts";

@@ -1,6 +1,6 @@
 /** chown and chgrp: what root has restored has to become etcd's. */
 import { chownSync, lstatSync, readdirSync } from "../../../ground/platform/rights/fs.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Database } from "../accounts.ts";
 import type { Commands } from "./command.ts";
 import { ownPath, statOf, whyAbsent } from "./own-path.ts";

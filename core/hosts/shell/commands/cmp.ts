@@ -1,5 +1,5 @@
 /** cmp: where two files begin to differ. */
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { statOf } from "./own-path.ts";
 import { bytesOf } from "./sizes.ts";

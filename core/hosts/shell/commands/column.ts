@@ -1,6 +1,6 @@
 /** column: a table of fields with -t, or a list in as many columns as fit. */
 import { textWidth } from "../editor/width.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { named } from "./quoted.ts";

@@ -1,7 +1,7 @@
 /** cp: files and folders within a host, as big as a data folder of etcd is, with modes, times and links where they are wanted. */
 import { posix } from "node:path";
 import { shownName } from "../../../ground/platform/node/file-names.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder, maskOf } from "./made.ts";
 import { isFolder, ownPath, ownStat, statOf, targetFor, targetOf, whyAbsent } from "./own-path.ts";

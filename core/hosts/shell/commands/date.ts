@@ -3,7 +3,7 @@ import { performance } from "node:perf_hooks";
 import { formatted } from "../../../programs/dates/format.ts";
 import { type Read, readDate } from "../../../programs/dates/read.ts";
 import { zoneOf } from "../../../programs/dates/zones.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { skewOf } from "./felt-faults.ts";
 import { statSync } from "../../../ground/platform/rights/fs.ts";

@@ -1,6 +1,6 @@
 /** df and mountpoint: how full the disk is, and where it is. All hosts of a lab share this machine's. */
 import { type StatsFs, statfsSync } from "node:fs";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { DISK } from "../kernel/machine.ts";
 import { isDiskFull } from "./felt-faults.ts";

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { shownName } from "../../../ground/platform/node/file-names.ts";
 import { diffArrays } from "diff";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { patternOf } from "./find/file.ts";
 import { isFolder, statOf } from "./own-path.ts";

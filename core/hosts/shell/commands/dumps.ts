@@ -1,7 +1,7 @@
 /** od and xxd: bytes as numbers and characters. */
 import { closeSync } from "node:fs";
 import { writeWhole } from "../../../programs/text/write-whole.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { openMade } from "./made.ts";
 import { bytesOf } from "./sizes.ts";

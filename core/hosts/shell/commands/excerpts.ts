@@ -2,7 +2,7 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { pause } from "../../../ground/platform/pause.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import { statOf } from "./own-path.ts";
 import { piecesOf } from "./pieces.ts";
 import { allProcesses } from "../process-list.ts";

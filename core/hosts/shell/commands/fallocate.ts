@@ -1,6 +1,6 @@
 /** fallocate: a file of a given length. It takes no room: what would fill a host's disk would fill the machine's that the lab runs on. */
 import { closeSync, ftruncateSync, fstatSync } from "node:fs";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { openMade } from "./made.ts";
 import { statOf } from "./own-path.ts";

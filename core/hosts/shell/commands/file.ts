@@ -1,5 +1,5 @@
 /** file: what a file is, told by its first bytes. */
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { ownPath, ownStat, statOf, targetOf } from "./own-path.ts";
 import { type Tool, tool } from "./tool.ts";

@@ -1,7 +1,7 @@
 /** flock: one at a time. `flock FILE COMMAND`, `flock FILE -c LINE`, and `flock 9` for an open file of the script, which it keeps until that is closed. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileKey, lock, locked, unlock } from "../file-locks.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { closeSync, constants, openSync } from "../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";

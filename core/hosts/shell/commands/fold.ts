@@ -1,5 +1,5 @@
 /** fold: long lines in several, also where a line never ends: `tr -dc a-z < /dev/urandom | fold -w 32 | head -n 1`. */
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { named } from "./quoted.ts";

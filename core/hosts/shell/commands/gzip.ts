@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { begun, GzipError, headerOf, isPacked, packed, TRAILER_BYTES, unpacked } from "../gzip-stream.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { piecesOf, isStandardInput } from "../../../programs/text/input.ts";
 import { unfollowed } from "./unfollowed.ts";

@@ -1,6 +1,6 @@
 /** install: copies with a mode, as guides put programs into place: `install -m 755 etcd etcdctl /usr/local/bin/`. */
 import { posix } from "node:path";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder } from "./made.ts";
 import { changedMode } from "./modes.ts";

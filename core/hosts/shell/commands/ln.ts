@@ -1,6 +1,6 @@
 /** ln: links, which name the release that is current, or stand for a certificate. */
 import { posix } from "node:path";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { isFolder, ownPath, ownStat, targetFor, whyAbsent } from "./own-path.ts";
 import { agreed, keepBackup, TARGET_OPTIONS, waysOf, type Way } from "./targets.ts";

@@ -1,6 +1,6 @@
 /** mkdir, with the mode that guides give etcd's folder: `mkdir -p -m 700 /var/lib/etcd`. */
 import { posix } from "node:path";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder, maskOf } from "./made.ts";
 import { changedMode } from "./modes.ts";

@@ -1,7 +1,7 @@
 /** mktemp: a new file or, with -d, folder of its own, whose name nobody else has. */
 import { randomInt } from "node:crypto";
 import { closeSync } from "node:fs";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder, maskOf, openMade } from "./made.ts";
 import { ownStat } from "./own-path.ts";

@@ -1,6 +1,6 @@
 /** mv: a kubelet's manifests and data folders change their place by it, so it refuses what the real one refuses, too. */
 import { sep } from "node:path";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { ownPath, ownStat, whyAbsent } from "./own-path.ts";
 import { keepBackup, mayReplace, TARGET_OPTIONS, waysOf, type Way } from "./targets.ts";

@@ -1,7 +1,7 @@
 /** namei: a path name by name, with owners and modes. It shows at which folder a service is kept out. */
 import { posix } from "node:path";
 import { lstatSync } from "../../../ground/platform/rights/fs.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { letters } from "./modes.ts";
 import { ownPath, targetOf } from "./own-path.ts";

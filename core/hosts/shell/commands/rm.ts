@@ -1,6 +1,6 @@
 /** rm, rmdir and unlink. */
 import { posix } from "node:path";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { ownPath, ownStat, whyAbsent } from "./own-path.ts";
 import { agreed } from "./targets.ts";

@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { posix } from "node:path";
 import { chmodSync, open, unlinkSync } from "../../../ground/platform/rights/fs.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { ownPath } from "./own-path.ts";
 import { named } from "./quoted.ts";

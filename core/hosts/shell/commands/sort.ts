@@ -1,6 +1,6 @@
 /** sort as GNU's, in the order of bytes as everywhere where the locale is C.UTF-8. */
 import { createHash, randomBytes } from "node:crypto";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { writeMade } from "./made.ts";
 import { named } from "./quoted.ts";

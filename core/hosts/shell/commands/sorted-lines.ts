@@ -1,5 +1,5 @@
 /** uniq, comm and join: lines that stand in order. */
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { writeMade } from "./made.ts";
 import { linesOf, Refusal, type Tool, tool } from "./tool.ts";

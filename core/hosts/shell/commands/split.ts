@@ -1,5 +1,5 @@
 /** split and csplit: one file made into several. */
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { writeMade } from "./made.ts";
 import { bytesOf } from "./sizes.ts";

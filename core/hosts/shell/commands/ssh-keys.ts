@@ -8,7 +8,7 @@ import { chmodSync } from "../../../ground/platform/rights/fs.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import { rsaKey } from "../../../ground/tls/rsa-key.ts";
 import { readStdinLine } from "../../../programs/password-prompt.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import { quote } from "../language/quote.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder, writeMade } from "./made.ts";

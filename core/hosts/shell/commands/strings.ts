@@ -1,5 +1,5 @@
 /** strings: what can be read in a file of bytes. */
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 

@@ -1,6 +1,6 @@
 /** What the small programs have in common: options, files and input, and how they say what is wrong. */
 import type { ProgramIo } from "../../../programs/program.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { ShellCommand, ShellControl } from "./command.ts";
 import { endlessDevice } from "../../../programs/text/devices.ts";
 import { mustFit } from "../../../programs/text/input.ts";

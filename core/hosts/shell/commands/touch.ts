@@ -1,5 +1,5 @@
 /** touch: files that are there, and since when; `-d '8 days ago'` tries out what a clean-up script takes away. */
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { timeOf } from "./date.ts";
 import { openMade } from "./made.ts";

@@ -1,7 +1,7 @@
 /** wc: lines, words, characters and bytes. */
 import { StringDecoder } from "node:string_decoder";
 import { textWidth } from "../editor/width.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { linesOf, Refusal, type Tool, tool } from "./tool.ts";
 import { named } from "./quoted.ts";

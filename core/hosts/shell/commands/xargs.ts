@@ -2,7 +2,7 @@
 import { wholeOf } from "../../../programs/text/input.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { piecesOf } from "./pieces.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 interface Options {

@@ -1,7 +1,7 @@
 /** Which program a command's name means: one of the lab's, or a file that somebody wrote. */
 import { mayRun } from "../may-run.ts";
 import type { Program } from "../../../programs/program.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { HostFiles } from "../world.ts";
 import { accessSync, constants, readFileSync, type Stats, statSync } from "../../../ground/platform/rights/fs.ts";
 

@@ -5,7 +5,7 @@ import type { Descriptors } from "./descriptors.ts";
 import type { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
 import { OpenFile } from "./streams.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import { exitCodeOf } from "./signals.ts";
 
 export interface Start {

@@ -1,7 +1,7 @@
 /** `>`, `<`, `2>&1`, here-documents: what they do to the numbers of a command's files, from left to right. */
 import { randomBytes } from "node:crypto";
 import { type HereDoc, type ProcessSubstitutionPart, type Redirection, type Word } from "unbash";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import { dial, dialError } from "../web/dial.ts";
 import type { ShellHost } from "../world.ts";
 import type { Expander } from "./expansion.ts";

@@ -3,7 +3,7 @@ import { Jobs } from "../jobs.ts";
 import { turnOption } from "./builtins/settings.ts";
 import { Evaluator, type ShellPlace } from "./evaluator.ts";
 import type { Start } from "./programs.ts";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import { Shell } from "./shell.ts";
 import { readSource } from "./syntax.ts";
 import { readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";

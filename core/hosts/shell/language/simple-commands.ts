@@ -1,6 +1,6 @@
 /** One command: its words, assignments and files, and then the function, built-in or program that it names. */
 import { type Assignment, type Command } from "unbash";
-import { fileError } from "../../../programs/text/file-errors.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import { givenBy, textOf } from "./assignments.ts";
 import { builtins, declaring } from "./builtins/index.ts";
 import { ReturnJump, ShellError, SignalJump } from "./jumps.ts";

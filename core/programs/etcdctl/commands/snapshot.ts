@@ -1,4 +1,5 @@
 /** snapshot save; status and restore as 3.5 had them, done by etcdutl with 3.5's note. */
+import { goError } from "../../../ground/platform/system-words.ts";
 import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
 import { Code, goStatusText, StatusError } from "../../../ground/proto/errors.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
@@ -87,17 +88,7 @@ const save: Command = {
 };
 
 /** A failure of open as Go words it. */
-function goFileError(error: NodeJS.ErrnoException, path: string): string {
-  const words: Readonly<Record<string, string>> = {
-    ENOENT: "no such file or directory",
-    EACCES: "permission denied",
-    EISDIR: "is a directory",
-    ENOTDIR: "not a directory",
-    ENOSPC: "no space left on device",
-    EROFS: "read-only file system",
-  };
-  return `open ${path}: ${words[error.code ?? ""] ?? error.message}`;
-}
+const goFileError = (error: unknown, path: string): string => `open ${path}: ${goError(error)}`;
 
 /** Hands the words that follow `snapshot NAME` to etcdutl, flags and all. */
 function offline(name: "status" | "restore", short: string, flags: Command["flags"]): Command {

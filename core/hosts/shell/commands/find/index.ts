@@ -8,7 +8,7 @@ import { type Actions, type Expression, FindError, readExpression } from "./expr
 import { type Found, listed } from "./file.ts";
 import { formatted } from "./format.ts";
 import { Accounts } from "../../accounts.ts";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 
 /** Most arguments of one command of `-exec ... +`. */
 const GATHERED_MAX = 5000;

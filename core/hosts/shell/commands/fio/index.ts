@@ -1,7 +1,7 @@
 /** fio, as etcd's documentation has a disk tried with it. Writes and syncs are real, and the lab's faults of this host's disk add to them. */
 import { closeSync, existsSync, rmSync } from "../../../../ground/platform/rights/fs.ts";
 import { othersTurn } from "../../../../ground/platform/turns.ts";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import { writeWhole } from "../../../../programs/text/write-whole.ts";
 import type { Commands } from "../command.ts";
 import { mustHaveSpace, syncFile } from "../felt-faults.ts";

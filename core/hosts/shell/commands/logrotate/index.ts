@@ -1,7 +1,7 @@
 /** logrotate: old logs are kept for a while, packed, and taken away. Nobody calls it by himself here: cron or a timer does, as on a real host. */
 import { dirname, posix } from "node:path";
 import type { ProgramIo } from "../../../../programs/program.ts";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import { filesOf } from "../../language/globs.ts";
 import type { Commands, ShellControl } from "../command.ts";
 import { type Tool, tool } from "../tool.ts";

@@ -7,7 +7,7 @@ import { type Tool, tool } from "../tool.ts";
 import { type Entry, entryOf, ordered } from "./entry.ts";
 import { blocksOf, longList, sizeText } from "./long.ts";
 import { quoted } from "../quoted.ts";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 
 const SPEC =
   "a,all A,almost-all B,ignore-backups C c color:: d,directory F,classify:: f full-time G,no-group g h,human-readable si H I,ignore: hide: i,inode k,kibibytes " +

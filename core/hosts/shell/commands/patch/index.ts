@@ -1,7 +1,7 @@
 /** patch: puts into files what `diff` told, also where their lines have moved. */
 import { posix } from "node:path";
 import { reversePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { writeMade } from "../made.ts";
 import { Refusal, type Tool, tool } from "../tool.ts";

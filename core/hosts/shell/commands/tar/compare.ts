@@ -1,5 +1,5 @@
 /** tar -d: whether a member is still what lies on the host. */
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import type { TarEntry } from "../../tar-archive.ts";
 import { unfollowed } from "../unfollowed.ts";
 import { type Run, within } from "./run.ts";

@@ -1,7 +1,7 @@
 /** tar: archives of a host's folders, as people write its options. What it cannot do without goes to pack.ts and unpack.ts. */
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { GzipError } from "../../gzip-stream.ts";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import { ArchiveError, CutArchiveError } from "../../tar-archive.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf } from "../../../../programs/text/input.ts";

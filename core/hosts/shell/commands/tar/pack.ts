@@ -6,7 +6,7 @@ import { shownName, storedName } from "../../../../ground/platform/node/file-nam
 import { readDate } from "../../../../programs/dates/read.ts";
 import { zoneOf } from "../../../../programs/dates/zones.ts";
 import { isPacked, packed } from "../../gzip-stream.ts";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import { type AddEntry, readTar, type TarEntry, type TarOwner, writeTar } from "../../tar-archive.ts";
 import { unfollowed } from "../unfollowed.ts";
 import type { Member } from "./arguments.ts";

@@ -1,7 +1,7 @@
 /** tar -x, -t and -d: the members of an archive, as files, as a list, or beside what lies there. */
 import { dirname } from "node:path";
 import { begun, GzipError, isPacked, unpacked } from "../../gzip-stream.ts";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import { isPattern, matches } from "../../language/patterns.ts";
 import { ArchiveError, CutArchiveError, readTar, type TarEntry } from "../../tar-archive.ts";
 import { unfollowed } from "../unfollowed.ts";

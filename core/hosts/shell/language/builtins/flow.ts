@@ -1,7 +1,7 @@
 /** What leads from one command to another: break, return, exit, eval, source, exec, command, type and their like. */
 import { ExitJump, LoopJump, ReturnJump } from "../jumps.ts";
 import { BUILT_IN, SHELLS } from "../programs.ts";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import { wholeQuoted } from "../quote.ts";
 import type { Builtin, BuiltinCall, Builtins } from "./builtin.ts";
 import { readFileSync } from "../../../../ground/platform/rights/fs.ts";

@@ -1,6 +1,6 @@
 /** cd, pwd, pushd, popd and dirs. */
 import { posix } from "node:path";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import { printable } from "../quote.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 import { accessSync, constants, statSync } from "../../../../ground/platform/rights/fs.ts";

@@ -2,7 +2,7 @@
 import { mustFit } from "../../../../programs/text/input.ts";
 import { Arguments } from "../../../../programs/text/getopt.ts";
 import { pause } from "../../../../ground/platform/pause.ts";
-import { fileError } from "../../../../programs/text/file-errors.ts";
+import { fileError } from "../../../../ground/platform/system-words.ts";
 import { sumOf } from "../parameters.ts";
 import { quote } from "../quote.ts";
 import type { OpenFile } from "../streams.ts";
