@@ -15,7 +15,7 @@ data: { key: null }
 ---
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
-metadata: { name: urgent, annotations: { why: pager } }
+metadata: { name: pager, annotations: { why: pager } }
 value: 1000
 description: for what wakes people up
 ---
@@ -42,7 +42,7 @@ metadata:
   annotations: { note: "two\nlines" }
 spec:
   nodeName: big
-  priorityClassName: urgent
+  priorityClassName: pager
   automountServiceAccountToken: false
   securityContext: { seccompProfile: { type: Localhost, localhostProfile: audit.json } }
   readinessGates: [{ conditionType: example.com/balanced }, { conditionType: example.com/warm }]
@@ -189,9 +189,9 @@ spec:
   loadBalancerIP: 192.0.2.9
   loadBalancerSourceRanges: [10.0.0.0/8, 192.0.2.0/24]
   externalTrafficPolicy: Local
-  healthCheckNodePort: 30999
+  healthCheckNodePort: 30012
   sessionAffinity: ClientIP
-  ports: [{ port: 443, targetPort: web, nodePort: 30998, appProtocol: https }]
+  ports: [{ port: 443, targetPort: web, nodePort: 30011, appProtocol: https }]
 status: { loadBalancer: { ingress: [{ ip: 192.0.2.9, ipMode: VIP }, { hostname: front.example }] } }
 ---
 apiVersion: discovery.k8s.io/v1

@@ -15,7 +15,7 @@ import { EVICTIONS } from "./questions/evictions.ts";
 import { handling, making, WATCHES, withStatus } from "./questions/objects.ts";
 import { homeOf, type Manifest, type Question } from "./questions/question.ts";
 import { REFUSALS } from "./questions/refusals.ts";
-import { RULES } from "./questions/rules.ts";
+import { RULES, SHARING } from "./questions/rules.ts";
 
 const program = process.env["PEER_KUBE_APISERVER"];
 const objectsOf = (file: string): Manifest[] =>
@@ -131,6 +131,10 @@ describe.skipIf(program === undefined)(
 
     it("rules are the same, and what follows from a change", async () => {
       expect(await differences(RULES)).toEqual([]);
+    });
+
+    it("what two managers apply is shared alike", async () => {
+      expect(await differences(SHARING)).toEqual([]);
     });
 
     it("objects as clusters at work have them are made, given their status and listed alike", async () => {

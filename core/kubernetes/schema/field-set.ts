@@ -83,7 +83,6 @@ function collect(value: unknown, schema: Schema | undefined, holders: boolean, p
     if (names.length === 0) whole();
     for (const name of names) collect(value[name], inner(name), holders, join(path, `f:${name}`), into);
   } else if (schema?.kind === "list" && schema.list !== "atomic" && Array.isArray(value)) {
-    if (value.length === 0) whole();
     for (const one of value as unknown[]) {
       const step = stepTo(one, schema);
       if (step === undefined) continue;
@@ -136,9 +135,27 @@ export function toFieldsV1(set: FieldSet): Json {
   return tidy(root);
 }
 
+/** By bytes; but elements by the values of their keys, so that port 80 comes before 443. */
+function byStep(a: string, b: string): number {
+  if (!a.startsWith("k:") || !b.startsWith("k:")) return byBytes(a, b);
+  const [ours, theirs] = [a, b].map((step) => Object.entries(JSON.parse(step.slice(2)) as Json).flat()) as [unknown[], unknown[]];
+  const at = ours.findIndex((one, index) => one !== theirs[index]);
+  const [x, y] = [ours[at], theirs[at]];
+  if (x === undefined || y === undefined) return ours.length - theirs.length;
+  return typeof x === "number" && typeof y === "number" ? x - y : byBytes(String(x), String(y));
+}
+
+/** As conflicts are listed: on each level what ends there, then what lies below it. */
+export function byPath(a: string, b: string): number {
+  const [ours, theirs] = [stepsOf(a), stepsOf(b)];
+  const at = ours.findIndex((step, index) => step !== theirs[index]);
+  if (at < 0 || at === theirs.length) return ours.length - theirs.length;
+  return Number(theirs.length === at + 1) - Number(ours.length === at + 1) || byStep(ours[at]!, theirs[at]!);
+}
+
 /** Sorted, and without "." where nothing is below: `{}` alone says the same. */
 function tidy(node: Json): Json {
-  const names = Object.keys(node).sort(byBytes);
+  const names = Object.keys(node).sort(byStep);
   if (names.length === 1 && names[0] === ".") return {};
   return Object.fromEntries(names.map((name) => [name, name === "." ? {} : tidy(node[name] as Json)]));
 }

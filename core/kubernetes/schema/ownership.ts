@@ -4,7 +4,7 @@
  * and nobody else owns are removed, an applied value that differs from what another manager owns is a conflict.
  */
 import { isDeepStrictEqual } from "node:util";
-import { child, FieldSet, fieldsIn, fromFieldsV1, printPath, stepsOf, stepTo, toFieldsV1, valueAt } from "./field-set.ts";
+import { byPath, child, FieldSet, fieldsIn, fromFieldsV1, printPath, stepsOf, stepTo, toFieldsV1, valueAt } from "./field-set.ts";
 import type { KubeObject, ManagedFieldsEntry } from "./object.ts";
 import { complete, isObject } from "./read.ts";
 import { schemaOf, type Schema } from "./schema.ts";
@@ -63,14 +63,14 @@ function entryOf(manager: string, operation: "Update" | "Apply", apiVersion: str
   };
 }
 
-/** Appliers first, then updaters by time, as Kubernetes lists them. */
+/** Appliers first, then updaters, each by time, as Kubernetes lists them. */
 function entries(owners: readonly Owner[]): ManagedFieldsEntry[] {
   return owners
     .filter((owner) => owner.set.size > 0)
     .map((owner) => ({ ...owner.entry, fieldsV1: toFieldsV1(owner.set) }))
     .sort((a, b) => {
       if (a.operation !== b.operation) return a.operation === "Apply" ? -1 : 1;
-      if (a.operation === "Update" && a.time !== b.time) return (a.time ?? "") < (b.time ?? "") ? -1 : 1;
+      if (a.time !== b.time) return (a.time ?? "") < (b.time ?? "") ? -1 : 1;
       return (a.manager ?? "") < (b.manager ?? "") ? -1 : 1;
     });
 }
@@ -209,18 +209,19 @@ export function serverSideApply(
   const mine = owners.find((owner) => isThe(owner.entry, manager, "Apply", subresource, applied.apiVersion));
   const wanted = ownable(fieldsIn(wish, schema, false));
   const leaves = wanted.filter((path) => !isContainer(path, wanted));
+  const object = structuredClone(overlay(live, wish, schema)) as KubeObject;
+  // by what comes of it: `strategy: {}` changes nothing of a strategy that is there
   const differing = leaves.filter((path) => {
     const steps = stepsOf(path);
-    return !isDeepStrictEqual(valueAt(live, schema, steps), valueAt(wish, schema, steps));
+    return !isDeepStrictEqual(valueAt(live, schema, steps), valueAt(object, schema, steps));
   });
   const conflicts: ApplyConflict[] = [];
   for (const owner of owners) {
     if (owner === mine) continue;
-    for (const path of owner.set.within(differing).paths) conflicts.push({ owner: owner.entry, field: printPath(path) });
+    for (const path of [...owner.set.within(differing).paths].sort(byPath)) conflicts.push({ owner: owner.entry, field: printPath(path) });
   }
   if (conflicts.length > 0 && !force && live !== undefined) return { object: live, conflicts };
 
-  const object = structuredClone(overlay(live, wish, schema)) as KubeObject;
   const dropped = mine === undefined ? new FieldSet() : mine.set.minus(wanted);
   const others = owners.filter((owner) => owner !== mine);
   const longestFirst = [...dropped.paths].sort((a, b) => stepsOf(b).length - stepsOf(a).length);
@@ -231,8 +232,8 @@ export function serverSideApply(
   }
   const all = fieldsIn(object, schema, true);
   for (const owner of others) owner.set = owner.set.minus(differing).within(all);
-  const unchanged = live !== undefined && mine !== undefined && differing.size === 0 && dropped.size === 0 && wanted.minus(mine.set).size === 0;
-  const entry = unchanged ? mine.entry : entryOf(manager, "Apply", applied.apiVersion, now, subresource);
+  // its time is that of the last change, and to own more is none
+  const entry = entryOf(manager, "Apply", applied.apiVersion, isDeepStrictEqual(object, live) ? mine?.entry.time : now, subresource);
   object.metadata = { ...object.metadata, managedFields: entries([...others, { entry, set: wanted }]) };
   return { object, conflicts: [] };
 }

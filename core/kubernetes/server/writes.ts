@@ -209,7 +209,8 @@ export class Writes {
     force: boolean,
     context: WriteContext,
   ): Promise<{ readonly object: KubeObject; readonly created: boolean }> {
-    const applied = this.applied(patch as JsonMap);
+    const whole = this.applied(patch as JsonMap);
+    const applied = subresource === "" ? withoutStatus(this.type, whole) : whole;
     if (applied.metadata.name !== undefined) checkName(applied, name);
     applied.metadata.name = name;
     if (this.type.namespaced) applied.metadata.namespace = namespace;
@@ -223,6 +224,8 @@ export class Writes {
     };
     if ((await this.store.get(namespace, name)) === undefined) {
       if (subresource !== "") throw notFound(this.type, name);
+      const { uid } = applied.metadata;
+      if (uid !== undefined) throw conflict(this.type, name, `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`);
       const object = merged(undefined);
       return { object: await this.create(namespace, object, { ...context, manager: "", applied: object.metadata.managedFields ?? [] }), created: true };
     }
@@ -449,8 +452,12 @@ function keepSystemFields(metadata: ObjectMeta, current: ObjectMeta): void {
 /** Nothing but times of managed fields tells them apart. */
 function sameButFields(a: KubeObject, b: KubeObject): boolean {
   const bare = (object: KubeObject): JsonMap => {
-    const { managedFields: _, ...metadata } = object.metadata;
-    return { ...object, metadata };
+    const { managedFields = [], ...metadata } = object.metadata;
+    const owners = managedFields.map(({ manager, operation, apiVersion, subresource, fieldsV1 }) => [
+      [manager, operation, apiVersion, subresource].join(),
+      fieldsV1,
+    ]);
+    return { ...object, metadata: { ...metadata, owners: Object.fromEntries(owners) as JsonMap } };
   };
   return sameJson(bare(a), bare(b));
 }

@@ -1,5 +1,5 @@
 /** Objects that break a rule of their kind, and changes that are not allowed, after those of all-types.yaml were made. */
-import { MERGE, type Question } from "./question.ts";
+import { APPLY, MERGE, type Question } from "./question.ts";
 
 const SHOP = "/api/v1/namespaces/shop";
 const APPS = "/apis/apps/v1/namespaces/shop";
@@ -286,6 +286,42 @@ const CHANGED: readonly Question[] = [
   { method: "POST", path: `${SHOP}/configmaps`, body: { metadata: { name: "late" } } },
   { method: "GET", path: SHOP },
   { method: "POST", path: "/api/v1/namespaces/nosuch/configmaps", body: { metadata: { name: "late" } } },
+];
+
+/** As `kubectl create --dry-run -o yaml` writes it, with empty parts. */
+const GENERATED = {
+  apiVersion: "apps/v1",
+  kind: "Deployment",
+  metadata: { name: "shared", creationTimestamp: null },
+  spec: {
+    selector: { matchLabels: { app: "shared" } },
+    strategy: {},
+    template: {
+      metadata: { labels: { app: "shared" } },
+      spec: { containers: [{ ...c, env: [], resources: {}, ports: [{ containerPort: 443 }, { containerPort: 80 }] }] },
+    },
+  },
+  status: {},
+};
+const applying = (manager: string, body: Json, name = "shared"): Question => ({
+  method: "PATCH",
+  path: `${APPS}/deployments/${name}?fieldManager=${manager}`,
+  type: APPLY,
+  body,
+});
+const generatedWith = (replicas: number, image: string): Json => ({
+  ...GENERATED,
+  spec: { ...GENERATED.spec, replicas, template: { ...GENERATED.spec.template, spec: { containers: [{ ...c, image }] } } },
+});
+
+/** Who applies what is there owns it too: it stays when the other lets go of it, and a change is a conflict. */
+export const SHARING: readonly Question[] = [
+  applying("a", GENERATED),
+  applying("b", GENERATED),
+  applying("b", generatedWith(1, "busybox")),
+  applying("a", generatedWith(2, "other")),
+  applying("a", { ...GENERATED, spec: undefined }),
+  applying("a", { ...GENERATED, metadata: { name: "nosuch", uid: "11111111-2222-3333-4444-555555555555" } }, "nosuch"),
 ];
 
 export const RULES: readonly Question[] = [...MADE, ...CHANGED];
