@@ -224,8 +224,8 @@ export class Writes {
     };
     if ((await this.store.get(namespace, name)) === undefined) {
       if (subresource !== "") throw notFound(this.type, name);
-      const { uid } = applied.metadata;
-      if (uid !== undefined) throw conflict(this.type, name, `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`);
+      const uid = textAt(applied, "metadata.uid");
+      if (uid !== "") throw conflict(this.type, name, `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`);
       const object = merged(undefined);
       return { object: await this.create(namespace, object, { ...context, manager: "", applied: object.metadata.managedFields ?? [] }), created: true };
     }

@@ -322,6 +322,7 @@ export const SHARING: readonly Question[] = [
   applying("a", generatedWith(2, "other")),
   applying("a", { ...GENERATED, spec: undefined }),
   applying("a", { ...GENERATED, metadata: { name: "nosuch", uid: "11111111-2222-3333-4444-555555555555" } }, "nosuch"),
+  applying("a", { ...GENERATED, metadata: { name: "fresh", uid: "" } }, "fresh"),
 ];
 
 export const RULES: readonly Question[] = [...MADE, ...CHANGED];
