@@ -20,6 +20,18 @@ export interface OpenWatch {
   status: string | undefined;
 }
 
+interface Versions {
+  readonly etcdserver: string;
+  readonly etcdcluster: string;
+  /** since 3.6 */
+  readonly storage?: string;
+}
+
+/** A young member decides the version of its cluster, and its storage follows a moment later. After that nothing changes by itself. */
+function isSettled({ etcdserver, etcdcluster, storage = etcdcluster }: Versions): boolean {
+  return etcdcluster === etcdserver.replace(/\d+$/, "0") && storage === etcdcluster;
+}
+
 export class Side {
   readonly leases: bigint[] = [];
   readonly members: bigint[] = [];
@@ -60,9 +72,7 @@ export class Side {
     for (const stream of [child.stdout, child.stderr]) stream.on("data", (chunk: Buffer) => (said = (said + chunk.toString()).slice(-20_000)));
     for (;;) {
       try {
-        // once the version of the cluster is decided, nothing goes into the log by itself any more
-        const version = (await (await fetch(`${url}/version`)).json()) as { etcdcluster: string };
-        if (/^\d/.test(version.etcdcluster) && (await fetch(`${url}/health`)).ok) break;
+        if (isSettled((await (await fetch(`${url}/version`)).json()) as Versions) && (await fetch(`${url}/health`)).ok) break;
       } catch (error) {
         if (child.exitCode !== null) throw new Error(`${program} did not start:\n${said}`, { cause: error });
       }
