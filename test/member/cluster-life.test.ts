@@ -293,6 +293,7 @@ describe.concurrent(`a cluster's life (${real ? "real etcd" : "ours"})`, () => {
     withCluster(async (cluster) => {
       const [first] = await start(cluster, 1);
       await withClient(first!, (client) => put(client, "before", "learner"));
+      await cluster.decided();
       const learner = await cluster.add("m2", { real });
       const added = await first!.call<{ member: { ID: string } }>("cluster/member/add", { peerURLs: [learner.peerUrl], isLearner: true });
       const change = (path: string, body: object): Promise<string> => refusal(first!.call(`cluster/member/${path}`, body));

@@ -17,6 +17,7 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     await cluster.startNew([false]);
     const [first] = cluster.members;
     await etcdctl([first!.clientUrl], "put", "before", "learner");
+    await cluster.decided();
     const learner = await cluster.add("m2");
     const added = await etcdctl([first!.clientUrl], "member", "add", "m2", "--learner", `--peer-urls=${learner.peerUrl}`);
     expect(added.stdout).toMatch(/Member\s+([0-9a-f]+) added/);

@@ -66,8 +66,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
     await ask(first, "user", "add", "root:rootpw");
     await ask(first, "auth", "enable");
     // 3.4 counts in another way than the later ones, and until versions are told ours counts as those do
-    const decided = async (): Promise<string> => ((await (await fetch(`${first.clientUrl}/version`)).json()) as { etcdcluster: string }).etcdcluster;
-    if (version.startsWith("3.4")) await expect.poll(decided).toMatch(/^3\.[1-9]/);
+    if (version.startsWith("3.4")) await cluster.decided();
     for (const maker of cluster.members) {
       const { token } = await maker.call<{ token: string }>("auth/authenticate", { name: "root", password: "rootpw" });
       for (const [at, taker] of cluster.members.entries()) {

@@ -83,6 +83,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     "%s begins a cluster, the other kind joins and leads it, the first kind joins that, and the first member is removed",
     async (_first, kind) => {
       await cluster.startNew([kind]);
+      await cluster.decided();
       const first = cluster.members[0]!;
       await etcdctl([first.clientUrl], "put", "from", "first");
       const second = await cluster.add("m2", { real: kind === false ? theirs : false });

@@ -119,6 +119,7 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
 
       // one of each kind is added by whoever leads, and the first follower goes
       const [name, real] = [`m${kinds.length + 1}`, leader!.plan.real === false && etcd] as const;
+      await cluster.decided();
       const added = await cluster.add(name, { real });
       await untilDone(() => etcdctl(endpoints().slice(0, kinds.length), "member", "add", name, `--peer-urls=${added.peerUrl}`));
       await cluster.knows(added);

@@ -47,6 +47,17 @@ export class ClusterProcesses {
     return this.members.filter(({ running }) => running).map(({ clientUrl }) => clientUrl);
   }
 
+  /** Waits until the members have agreed on their version. Before that nobody can join; and with one added who is silent, they never do. */
+  async decided(timeoutMs = 60_000): Promise<void> {
+    const deadline = Date.now() + timeoutMs;
+    for (const { peerUrl } of this.members.filter(({ running }) => running)) {
+      while (!/"etcdcluster":"3\.[1-9]/.test(await (await fetch(`${peerUrl}/version`)).text())) {
+        if (Date.now() > deadline) throw new Error(`${peerUrl} knows no version of its cluster`);
+        await new Promise((resolve) => setTimeout(resolve, 50));
+      }
+    }
+  }
+
   /**
    * Waits until all others know of a member that was added. One that starts asks whoever answers first for the list of members, and ends
    * when it does not stand there; a member that was just restarted may be behind.
