@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { ClusterProcesses } from "../member/harness/cluster-processes.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { get, keyOf, put, rangeOf, VALUE } from "./calls.ts";
 import { fanOut } from "./fan-out.ts";
 import { type Figures, mean, median } from "./figures.ts";

@@ -1,8 +1,8 @@
 /** Clusters of both kinds beside each other, so that runs can alternate: what disturbs one disturbs the other. */
 import { Client, connectAll } from "../../core/etcd/client/index.ts";
-import { ClusterProcesses } from "../member/harness/cluster-processes.ts";
-import type { MemberProcess } from "../member/harness/member-process.ts";
-import { realEtcd, realEtcdctl } from "../member/harness/programs.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
+import type { MemberProcess } from "../peers/harness/member-process.ts";
+import { realEtcd, realEtcdctl } from "../peers/harness/programs.ts";
 import { isBuilt, pinnedReleases } from "../peers/real-etcd/releases.ts";
 import { VALUE } from "./calls.ts";
 

@@ -9,7 +9,7 @@ import { delimiter, dirname, join } from "node:path";
 import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/ground/platform/node/clock.ts";
 import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { ourEtcd } from "../member/harness/programs.ts";
+import { ourEtcd } from "../peers/harness/programs.ts";
 import { hasReal, rival } from "./pair.ts";
 
 /** with how often each is typed in a round */

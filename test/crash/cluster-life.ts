@@ -5,7 +5,7 @@ import { Client, connect } from "../../core/etcd/client/index.ts";
 import { StatusError } from "../../core/ground/proto/errors.ts";
 import { MaintenanceService } from "../../core/ground/proto/gen/etcdserverpb.ts";
 import { seededRandom } from "../../core/ground/platform/random.ts";
-import { ClusterProcesses } from "../member/harness/cluster-processes.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { keptHashes } from "../peers/harness/kept-hashes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { checkDatabase } from "./database-check.ts";

@@ -11,9 +11,9 @@ import { Client, connect } from "../../core/etcd/client/index.ts";
 import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
 import { KeyValue } from "../../core/ground/proto/gen/mvccpb.ts";
 import { RangeRequest, RequestOp, WatchCreateRequest, WatchRequest } from "../../core/ground/proto/gen/etcdserverpb.ts";
-import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import type { MemberProcess } from "./harness/member-process.ts";
-import { Writer, missingFrom } from "./harness/writer.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
+import type { MemberProcess } from "../peers/harness/member-process.ts";
+import { Writer, missingFrom } from "../peers/harness/writer.ts";
 
 vi.setConfig({ testTimeout: 300_000 });
 

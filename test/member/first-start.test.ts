@@ -7,7 +7,7 @@ import { bootstrapMembers } from "../../core/etcd/membership/initial-cluster.ts"
 import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
 import { Metadata } from "../../core/ground/proto/gen/v2pb.ts";
 import { Wal } from "../../core/etcd/wal/wal.ts";
-import { ClusterProcesses } from "./harness/cluster-processes.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 
 let cluster: ClusterProcesses;
 beforeEach(async () => {

@@ -4,9 +4,9 @@ import { connect } from "../../core/etcd/client/index.ts";
 import { type MemberFaults, noDiskFault, noLinkFault, noMemberFaults } from "../../core/ground/probe/faults.ts";
 import type { StateRecord } from "../../core/ground/probe/records.ts";
 import { KVService, PutRequest } from "../../core/ground/proto/gen/etcdserverpb.ts";
-import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import type { MemberProcess } from "./harness/member-process.ts";
-import { Writer, missingFrom } from "./harness/writer.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
+import type { MemberProcess } from "../peers/harness/member-process.ts";
+import { Writer, missingFrom } from "../peers/harness/writer.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 

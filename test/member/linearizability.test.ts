@@ -10,7 +10,7 @@ import { Client, connectAll } from "../../core/etcd/client/index.ts";
 import { seededRandom } from "../../core/ground/platform/random.ts";
 import { violationsOf } from "../linearizability/key-model.ts";
 import { keptHashes } from "../peers/harness/kept-hashes.ts";
-import { ClusterProcesses } from "./harness/cluster-processes.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { PREFIX, StormClients } from "./storm/clients.ts";
 import { brokenOrder, lostOrInvented } from "./storm/judge.ts";
 import { Nemesis } from "./storm/nemesis.ts";

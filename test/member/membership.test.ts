@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import { etcdctl, needsPeers, realEtcdctl } from "./harness/programs.ts";
-import { Writer, missingFrom } from "./harness/writer.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
+import { etcdctl, needsPeers, realEtcdctl } from "../peers/harness/programs.ts";
+import { Writer, missingFrom } from "../peers/harness/writer.ts";
 
 /** generous, for machines that are busy with other things */
 vi.setConfig({ testTimeout: 180_000 });

@@ -3,8 +3,8 @@ import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import { realEtcd } from "./harness/programs.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
+import { realEtcd } from "../peers/harness/programs.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 

@@ -4,9 +4,9 @@ import { mkdir, mkdtemp, readdir, rm, truncate, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import { type Outcome, ourEtcd } from "./harness/programs.ts";
-import { missingFrom, Writer } from "./harness/writer.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
+import { type Outcome, ourEtcd } from "../peers/harness/programs.ts";
+import { missingFrom, Writer } from "../peers/harness/writer.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 

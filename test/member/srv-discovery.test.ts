@@ -12,8 +12,8 @@ import type { SrvRecord } from "../../core/programs/etcd/srv-discovery.ts";
 import { serveZone } from "../../core/programs/etcd/testing/dns-zone.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { freePort } from "../peers/harness/ports.ts";
-import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import { ourEtcd } from "./harness/programs.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
+import { ourEtcd } from "../peers/harness/programs.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 

@@ -3,7 +3,7 @@ import { Server, ServerCredentials, type ServerUnaryCall, type sendUnaryData } f
 import protobuf from "protobufjs";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { ClusterProcesses } from "./harness/cluster-processes.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
 

@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { MemberProcess } from "../member/harness/member-process.ts";
+import { MemberProcess } from "./harness/member-process.ts";
 import { freePorts } from "./harness/ports.ts";
 import { ALIKE, type Line, masked, ours, theirs } from "./etcdctl-lines.ts";
 import type { ProgramOutcome } from "./program-run.ts";

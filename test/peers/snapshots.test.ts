@@ -8,9 +8,9 @@ import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { ClusterProcesses } from "../member/harness/cluster-processes.ts";
-import { etcdctl, needsPeers, realEtcd, realEtcdctl } from "../member/harness/programs.ts";
-import { Writer, missingFrom } from "../member/harness/writer.ts";
+import { ClusterProcesses } from "./harness/cluster-processes.ts";
+import { etcdctl, needsPeers, realEtcd, realEtcdctl } from "./harness/programs.ts";
+import { Writer, missingFrom } from "./harness/writer.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 

@@ -1,8 +1,8 @@
 /** What strikes a cluster of processes, one thing after the other, as a seed decides: kills, pauses, cut and bad links, slow disks. */
 import { noDiskFault, noLinkFault, noMemberFaults, type LinkFault, type MemberFaults } from "../../../core/ground/probe/faults.ts";
 import type { Random } from "../../../core/ground/platform/random.ts";
-import type { ClusterProcesses } from "../harness/cluster-processes.ts";
-import type { MemberProcess } from "../harness/member-process.ts";
+import type { ClusterProcesses } from "../../peers/harness/cluster-processes.ts";
+import type { MemberProcess } from "../../peers/harness/member-process.ts";
 
 export class Nemesis {
   /** what was done, in order */

@@ -1,1 +1,0 @@
-export * from "../../peers/harness/member-process.ts";
