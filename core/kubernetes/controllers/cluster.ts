@@ -9,6 +9,7 @@ import { type DeleteOptions, PLAIN_DELETE } from "../server/delete-options.ts";
 import { type JsonMap, textAt, timeText } from "../server/kube-object.ts";
 import type { Modify } from "../server/resource-store.ts";
 import type { Door, Fields } from "./door.ts";
+import { type Labels, Mirror } from "./mirror.ts";
 import { Rounds } from "./rounds.ts";
 
 /** Those that some controller looks at; of some only the objects with certain fields. */
@@ -57,8 +58,7 @@ const SETTLE_MS = 3000;
 /** A refusal that lasts is told so often. */
 const REFUSAL_MS = 60_000;
 
-class Mirror {
-  readonly objects = new Map<string, KubeObject>();
+class WatchedMirror extends Mirror {
   /** it has been filled, and its watch goes on */
   live = false;
   revision = 0;
@@ -67,7 +67,12 @@ class Mirror {
   end: (() => void) | undefined;
   failure = "";
 
-  constructor(readonly fields: Fields) {}
+  constructor(
+    readonly group: string,
+    readonly fields: Fields,
+  ) {
+    super();
+  }
 }
 
 export class Cluster {
@@ -75,7 +80,7 @@ export class Cluster {
   readonly clock: Clock;
   /** counts objects that went, or began to go */
   deletions = 0;
-  private readonly mirrors: ReadonlyMap<string, Mirror>;
+  private readonly mirrors: ReadonlyMap<string, WatchedMirror>;
   private readonly waiting = new Set<() => void>();
   private readonly timers = new Set<Timer>();
   private readonly rounds: Rounds[] = [];
@@ -86,7 +91,7 @@ export class Cluster {
 
   constructor(private readonly options: ClusterOptions) {
     ({ door: this.door, clock: this.clock } = options);
-    this.mirrors = new Map(Object.entries(options.mirrored).map(([plural, fields]) => [plural, new Mirror(fields)]));
+    this.mirrors = new Map(Object.entries(options.mirrored).map(([plural, fields]) => [plural, new WatchedMirror(groupOf(plural), fields)]));
   }
 
   start(): void {
@@ -133,11 +138,27 @@ export class Cluster {
   }
 
   all(plural: Mirrored): KubeObject[] {
-    return [...this.mirrors.get(plural)!.objects.values()];
+    return this.mirrors.get(plural)!.all();
   }
 
   get(plural: Mirrored, namespace: string, name: string): KubeObject | undefined {
-    return this.mirrors.get(plural)!.objects.get(`${namespace}/${name}`);
+    return this.mirrors.get(plural)!.get(namespace, name);
+  }
+
+  /** Those that it controls. */
+  ownedBy(plural: Mirrored, owner: KubeObject): KubeObject[] {
+    return this.mirrors.get(plural)!.ownedBy(owner);
+  }
+
+  labelled(plural: Mirrored, namespace: string, labels: Labels): KubeObject[] {
+    return this.mirrors.get(plural)!.labelled(namespace, labels);
+  }
+
+  /** Of any resource: from its mirror where that shows all of it, else as the API server lists it. @param namespace "": all */
+  async list(group: string, plural: string, namespace: string): Promise<readonly KubeObject[]> {
+    const mirror = this.mirrors.get(plural);
+    if (mirror?.group !== group || !mirror.live || Object.keys(mirror.fields).length > 0) return this.door.list(group, plural, namespace);
+    return namespace === "" ? mirror.all() : mirror.labelled(namespace, {});
   }
 
   /** Of what is not mirrored. @returns undefined where there is none */
@@ -226,20 +247,19 @@ export class Cluster {
     });
   }
 
-  private follow(plural: string, mirror: Mirror): void {
+  private follow(plural: string, mirror: WatchedMirror): void {
     if (this.closed) return;
-    const fresh = new Set<string>();
+    const fresh = new WeakSet<KubeObject>();
     const event = (type: string, object: KubeObject): void => {
       const revision = Number(object.metadata.resourceVersion);
-      const key = `${object.metadata.namespace ?? ""}/${object.metadata.name ?? ""}`;
       if (type === "DELETED" || object.metadata.deletionTimestamp !== undefined) this.deletions++;
-      if (type === "DELETED") mirror.objects.delete(key);
+      if (type === "DELETED") mirror.delete(object);
       else if (type !== "BOOKMARK") {
-        mirror.objects.set(key, object);
-        if (!mirror.live) fresh.add(key);
+        mirror.set(object);
+        if (!mirror.live) fresh.add(object);
       } else if (!mirror.live) {
         // the end of what was there: what the mirror had beyond it is gone
-        for (const known of [...mirror.objects.keys()]) if (!fresh.has(known)) mirror.objects.delete(known);
+        for (const known of mirror.all()) if (!fresh.has(known)) mirror.delete(known);
         // the store was restored to an earlier time
         if (revision < mirror.revision) mirror.revision = mirror.written = 0;
         mirror.live = true;
@@ -260,9 +280,11 @@ export class Cluster {
       });
       this.timers.add(timer);
     };
-    mirror.end = this.door.watch(RESOURCES.find((one) => one.plural === plural)!.group, plural, mirror.fields, { event, ended });
+    mirror.end = this.door.watch(mirror.group, plural, mirror.fields, { event, ended });
   }
 }
+
+const groupOf = (plural: string): string => RESOURCES.find((one) => one.plural === plural)!.group;
 
 /** By the rules of its kind, or by a webhook: other objects may fare better. */
 function isRefusal({ code, message }: ApiError): boolean {

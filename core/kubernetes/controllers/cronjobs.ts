@@ -5,7 +5,7 @@ import { cronTimes } from "../../ground/schedule/crontab.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { isFinished } from "./jobs.ts";
-import { isOwnedBy, ownerOf } from "./pods.ts";
+import { ownerOf } from "./pods.ts";
 
 const NAME = "cronjob-controller";
 const AT = "batch.kubernetes.io/cronjob-scheduled-timestamp";
@@ -60,7 +60,7 @@ export async function syncCronJobs(cluster: Cluster, told: Map<string, number>):
 }
 
 async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, number>): Promise<number> {
-  const jobs = cluster.all("jobs").filter((job) => isOwnedBy(job, cron));
+  const jobs = cluster.ownedBy("jobs", cron);
   const before = (at(cron, "status") ?? {}) as JsonMap;
   const known = listAt(before, "active").filter(isMap);
   // a job that somebody made from this one's template is left alone

@@ -3,7 +3,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { isReady } from "../server/conditions.ts";
-import { isActive, isOwnedBy, podFrom, templateHash } from "./pods.ts";
+import { isActive, podFrom, templateHash } from "./pods.ts";
 import { keepRevisions, mentioned } from "./revisions.ts";
 import { suits } from "./scheduling/fit.ts";
 
@@ -21,7 +21,7 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<void> {
   const tolerations = [...listAt(set, "spec.template.spec.tolerations"), ...TOLERATED.map((key) => ({ key, operator: "Exists" }))];
   const model = { ...set, spec: { ...(at(set, "spec.template.spec") as object), tolerations } } as KubeObject;
   const nodes = cluster.all("nodes").filter((node) => suits(model, node));
-  const pods = cluster.all("pods").filter((pod) => isActive(pod) && isOwnedBy(pod, set));
+  const pods = cluster.ownedBy("pods", set).filter(isActive);
   await keepRevisions(
     cluster,
     set,

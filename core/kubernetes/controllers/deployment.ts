@@ -3,7 +3,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { withCondition } from "../server/conditions.ts";
-import { isOwnedBy, ownerOf, templateHash } from "./pods.ts";
+import { ownerOf, templateHash } from "./pods.ts";
 
 const NAME = "deployment-controller";
 const REVISION = "deployment.kubernetes.io/revision";
@@ -82,7 +82,7 @@ export async function syncDeployments(cluster: Cluster): Promise<void> {
 }
 
 async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> {
-  const sets = cluster.all("replicasets").filter((set) => isOwnedBy(set, deployment) && set.metadata.deletionTimestamp === undefined);
+  const sets = cluster.ownedBy("replicasets", deployment).filter((set) => set.metadata.deletionTimestamp === undefined);
   const template = bare(at(deployment, "spec.template"));
   let current = sets.find((set) => sameJson(bare(at(set, "spec.template")), template));
   const newest = Math.max(0, ...sets.map(revisionOf));
@@ -185,7 +185,7 @@ async function writeStatus(cluster: Cluster, deployment: KubeObject, current: Ku
     }),
     conditions,
   };
-  const plain = (value: unknown): unknown => JSON.parse(JSON.stringify(value ?? {}, (key, one: unknown) => (key === "lastUpdateTime" ? undefined : one)));
-  if (!sameJson(plain(at(deployment, "status")), plain(status)))
+  const timeless = (one: JsonMap): JsonMap => ({ ...one, conditions: listAt(one, "conditions").map((it) => ({ ...(it as JsonMap), lastUpdateTime: "" })) });
+  if (!sameJson(timeless((deployment["status"] ?? {}) as JsonMap), timeless(status)))
     await cluster.change("apps", "deployments", deployment, "status", NAME, (found) => ({ ...found, status }));
 }

@@ -5,6 +5,7 @@ import { covers, withBudgetStatus } from "../server/eviction.ts";
 import { at, type JsonMap, numberAt, sameJson } from "../server/kube-object.ts";
 import type { Cluster, Mirrored } from "./cluster.ts";
 import { share } from "./deployment.ts";
+import type { Labels } from "./mirror.ts";
 
 const NAME = "disruption-controller";
 /** A pod whose eviction was granted and that is still there after so long was not evicted. */
@@ -40,7 +41,8 @@ function demandOf(cluster: Cluster, budget: KubeObject, pods: readonly KubeObjec
 }
 
 function observed(cluster: Cluster, budget: KubeObject): KubeObject {
-  const pods = cluster.all("pods").filter((pod) => covers(budget, pod));
+  const labels = (at(budget, "spec.selector.matchLabels") ?? {}) as Labels;
+  const pods = cluster.labelled("pods", budget.metadata.namespace!, labels).filter((pod) => covers(budget, pod));
   const before = (budget["status"] ?? {}) as JsonMap;
   const demand = demandOf(cluster, budget, pods);
   if (typeof demand === "string") {

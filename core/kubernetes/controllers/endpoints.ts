@@ -3,7 +3,8 @@ import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { isReady } from "../server/conditions.ts";
-import { isOwnedBy, ownerOf } from "./pods.ts";
+import type { Labels } from "./mirror.ts";
+import { ownerOf } from "./pods.ts";
 
 const NAME = "endpoint-controller";
 const SLICES = "endpointslice-controller";
@@ -25,12 +26,9 @@ interface Behind {
   readonly ports: readonly JsonMap[];
 }
 
-function behind(service: KubeObject, selector: JsonMap, pods: readonly KubeObject[]): Behind {
-  const chosen = pods
-    .filter(
-      (pod) => pod.metadata.namespace === service.metadata.namespace && pod.metadata.deletionTimestamp === undefined && textAt(pod, "status.podIP") !== "",
-    )
-    .filter((pod) => Object.entries(selector).every(([key, value]) => pod.metadata.labels?.[key] === value))
+function behind(service: KubeObject, selected: readonly KubeObject[]): Behind {
+  const chosen = selected
+    .filter((pod) => pod.metadata.deletionTimestamp === undefined && textAt(pod, "status.podIP") !== "")
     .sort((a, b) => (a.metadata.name! < b.metadata.name! ? -1 : 1));
   const ports = listAt(service, "spec.ports")
     .filter(isMap)
@@ -67,7 +65,7 @@ async function syncSlice(cluster: Cluster, service: KubeObject, { pods, ports }:
     targetRef: referenceTo(pod),
     nodeName: textAt(pod, "spec.nodeName"),
   }));
-  const known = cluster.all("endpointslices").find((slice) => isOwnedBy(slice, service));
+  const [known] = cluster.ownedBy("endpointslices", service);
   if (known === undefined) {
     const metadata = {
       generateName: `${name}-`,
@@ -91,7 +89,7 @@ export async function syncEndpoints(cluster: Cluster): Promise<void> {
     const selector = at(service, "spec.selector");
     if (!isMap(selector)) continue;
     const { name = "", namespace = "" } = service.metadata;
-    const found = behind(service, selector, cluster.all("pods"));
+    const found = behind(service, cluster.labelled("pods", namespace, selector as Labels));
     const subsets = subsetsOf(found);
     const known = cluster.get("endpoints", namespace, name);
     const labels = service.metadata.labels;

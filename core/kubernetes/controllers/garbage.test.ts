@@ -1,42 +1,27 @@
-import { beforeEach, expect, it } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { Api, type Resource } from "../server/api.ts";
-import { ClusterIps } from "../server/cluster-ips.ts";
+import type { Api, Resource } from "../server/api.ts";
 import { PLAIN_DELETE } from "../server/delete-options.ts";
-import { noEncryption } from "../server/encryption-config.ts";
 import { EVERYTHING } from "../server/list-options.ts";
-import { MemoryStore } from "../server/testing/memory-store.ts";
-import { plainKinds } from "../server/testing/plain-kinds.ts";
+import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
 import { Cluster, MIRRORED } from "./cluster.ts";
 import { InnerDoor } from "./inner-door.ts";
 import { collect } from "./garbage.ts";
 
-const context = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined } as const;
+let api: Api;
 let cluster: Cluster;
 let maps: Resource;
 
 beforeEach(async () => {
-  let uid = 0;
-  const api = new Api({
-    store: new MemoryStore(),
-    root: "/registry",
-    kinds: plainKinds,
-    transformerFor: noEncryption,
-    eventTtl: 3600,
-    watchCache: false,
-    ips: new ClusterIps("10.96.0.0/24"),
-    clock: nodeClock,
-    draw: () => 0.5,
-    newUid: () => `uid-${++uid}`,
-    log: () => undefined,
-  });
+  api = memoryApi(nodeClock);
   cluster = new Cluster({ door: new InnerDoor(api), mirrored: MIRRORED, clock: nodeClock, draw: () => 0.5, log: () => undefined });
   maps = api.named("", "configmaps")!;
-  await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, context);
-  const owner = await maps.writes.create("default", { metadata: { name: "a-owner" } }, context);
+  await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, TESTER);
+  const owner = await maps.writes.create("default", { metadata: { name: "a-owner" } }, TESTER);
   const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "a-owner", uid: owner.metadata.uid! }];
-  await maps.writes.create("default", { metadata: { name: "b-owned", ownerReferences } }, context);
+  await maps.writes.create("default", { metadata: { name: "b-owned", ownerReferences } }, TESTER);
 });
+afterEach(() => cluster.close());
 
 async function left(propagation: "Background" | "Foreground" | "Orphan"): Promise<readonly (readonly [string | undefined, number])[]> {
   await maps.writes.delete("default", "a-owner", { ...PLAIN_DELETE, propagation });
@@ -52,4 +37,21 @@ it("or before it, in the foreground", async () => {
 });
 it("what an owner lets go stays, and forgets it", async () => {
   expect(await left("Orphan")).toEqual([["b-owned", 0]]);
+});
+it("what mirrors show is not listed again, and an owner of another namespace is none", async () => {
+  const secrets = api.named("", "secrets")!;
+  await api.named("", "namespaces")!.writes.create("", { metadata: { name: "other" } }, TESTER);
+  const owner = await secrets.writes.create("default", { metadata: { name: "owner" } }, TESTER);
+  const ownerReferences = [{ apiVersion: "v1", kind: "Secret", name: "owner", uid: owner.metadata.uid! }];
+  for (const namespace of ["default", "other"]) await secrets.writes.create(namespace, { metadata: { name: "owned", ownerReferences } }, TESTER);
+  cluster.start();
+  await expect.poll(() => cluster.filled).toBe(true);
+  const list = vi.spyOn(cluster.door, "list");
+  await collect(cluster);
+  expect(list.mock.calls.map(([, plural]) => plural)).toContain("configmaps");
+  expect(list.mock.calls.map(([, plural]) => plural)).not.toContain("secrets");
+  expect((await secrets.reads.list("", EVERYTHING)).items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)).toEqual([
+    "default/owned",
+    "default/owner",
+  ]);
 });

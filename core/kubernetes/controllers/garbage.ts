@@ -14,26 +14,40 @@ const ORPHAN = "orphan";
 /** Of those the objects come and go by the thousand, and own nothing. */
 const SKIPPED = new Set(["events", "leases.coordination.k8s.io", "nodes", "namespaces"]);
 
+interface Found {
+  readonly type: Kind;
+  readonly object: KubeObject;
+}
+
+const placeOf = (kind: string, { namespace = "", name, uid }: Pick<KubeObject["metadata"], "namespace" | "name" | "uid">): string =>
+  `${kind} ${namespace} ${name} ${uid}`;
+
+const waitsForDependents = (object: KubeObject | undefined): boolean =>
+  object?.metadata.deletionTimestamp !== undefined && object.metadata.finalizers?.includes(FOREGROUND) === true;
+
 /** Looks at everything once. */
 export async function collect(cluster: Cluster): Promise<void> {
-  const everything: { readonly type: Kind; readonly object: KubeObject }[] = [];
+  const everything = new Map<string, Found>();
   for (const type of await cluster.door.stored()) {
     if (SKIPPED.has(typeName(type))) continue;
-    for (const object of await cluster.door.list(type.group, type.plural, "")) {
-      const { ownerReferences, finalizers } = object.metadata;
-      if ((ownerReferences?.length ?? 0) > 0 || finalizers?.some((one) => one === FOREGROUND || one === ORPHAN) === true) everything.push({ type, object });
-    }
+    for (const object of await cluster.list(type.group, type.plural, "")) everything.set(placeOf(type.kind, object.metadata), { type, object });
   }
-  const lives = new Map<string, Promise<boolean>>();
+  const dependentsOf = (uid: string | undefined): Found[] =>
+    [...everything.values()].filter(({ object }) => object.metadata.ownerReferences?.some((owner) => owner.uid === uid) === true);
+  const seen = (owner: OwnerReference, namespace: string): KubeObject | undefined =>
+    (everything.get(placeOf(owner.kind, { ...owner, namespace })) ?? everything.get(placeOf(owner.kind, owner)))?.object;
+  // an owner that was not seen may be younger than the look at its kind: the API server is asked
+  const asked = new Map<string, Promise<boolean>>();
   const exists = (owner: OwnerReference, namespace: string): Promise<boolean> => {
-    let found = lives.get(owner.uid);
-    if (found === undefined) lives.set(owner.uid, (found = isThere(cluster, owner, namespace)));
-    return found;
+    if (seen(owner, namespace) !== undefined) return Promise.resolve(true);
+    const place = placeOf(owner.kind, { ...owner, namespace });
+    if (!asked.has(place)) asked.set(place, isThere(cluster, owner, namespace));
+    return asked.get(place)!;
   };
-  for (const { type, object } of everything) {
+  for (const { type, object } of everything.values()) {
     const { ownerReferences = [], namespace = "", deletionTimestamp, finalizers = [], uid } = object.metadata;
-    const dependents = everything.filter((one) => one.object.metadata.ownerReferences?.some((owner) => owner.uid === uid) === true);
-    if (deletionTimestamp !== undefined && finalizers.includes(FOREGROUND)) {
+    if (waitsForDependents(object)) {
+      const dependents = dependentsOf(uid);
       const blocking = dependents.filter((one) => one.object.metadata.ownerReferences!.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true));
       for (const { type: of, object: dependent } of dependents)
         if (dependent.metadata.deletionTimestamp === undefined)
@@ -42,21 +56,13 @@ export async function collect(cluster: Cluster): Promise<void> {
       continue;
     }
     if (deletionTimestamp !== undefined && finalizers.includes(ORPHAN)) {
-      for (const one of dependents) await disown(cluster, one, [uid ?? ""]);
+      for (const one of dependentsOf(uid)) await disown(cluster, one, [uid ?? ""]);
       await release(cluster, type, object, ORPHAN);
       continue;
     }
     if (ownerReferences.length === 0 || deletionTimestamp !== undefined) continue;
     const there = await Promise.all(ownerReferences.map((owner) => exists(owner, namespace)));
-    const going = ownerReferences.filter((owner) =>
-      everything.some(
-        (one) =>
-          one.object.metadata.uid === owner.uid &&
-          one.object.metadata.deletionTimestamp !== undefined &&
-          one.object.metadata.finalizers?.includes(FOREGROUND) === true,
-      ),
-    );
-    const lost = ownerReferences.filter((owner, index) => there[index] !== true || going.includes(owner));
+    const lost = ownerReferences.filter((owner, index) => there[index] !== true || waitsForDependents(seen(owner, namespace)));
     // who has another owner stays, and forgets those that are gone or wait for it
     if (lost.length > 0 && lost.length < ownerReferences.length)
       await disown(
@@ -69,7 +75,7 @@ export async function collect(cluster: Cluster): Promise<void> {
 }
 
 /** Since the list was made an owner may have let it go, also in this very round: what it is now decides. */
-async function removeIfStillOwned(cluster: Cluster, { type, object }: { readonly type: Kind; readonly object: KubeObject }): Promise<void> {
+async function removeIfStillOwned(cluster: Cluster, { type, object }: Found): Promise<void> {
   const { namespace = "", name = "", uid, ownerReferences } = object.metadata;
   const now = await cluster.read(type.group, type.plural, namespace, name, NAME);
   if (now?.metadata.uid !== uid || !sameJson(now?.metadata.ownerReferences, ownerReferences)) return;
@@ -78,7 +84,7 @@ async function removeIfStillOwned(cluster: Cluster, { type, object }: { readonly
   });
 }
 
-async function disown(cluster: Cluster, { type, object }: { readonly type: Kind; readonly object: KubeObject }, uids: readonly string[]): Promise<void> {
+async function disown(cluster: Cluster, { type, object }: Found, uids: readonly string[]): Promise<void> {
   await cluster.change(type.group, type.plural, object, "", NAME, (now) => {
     const left = now.metadata.ownerReferences?.filter((owner) => !uids.includes(owner.uid)) ?? [];
     const { ownerReferences: _, ...metadata } = now.metadata;

@@ -6,7 +6,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { isReady } from "../server/conditions.ts";
-import { hasEnded, isOwnedBy, podFrom } from "./pods.ts";
+import { hasEnded, podFrom } from "./pods.ts";
 
 const NAME = "job-controller";
 const TRACKED = "batch.kubernetes.io/job-tracking";
@@ -185,7 +185,7 @@ export async function syncJobs(cluster: Cluster): Promise<number> {
 }
 
 async function syncOne(cluster: Cluster, job: KubeObject): Promise<number> {
-  const pods = cluster.all("pods").filter((pod) => isOwnedBy(pod, job));
+  const pods = cluster.ownedBy("pods", job);
   if (isFinished(job)) return expire(cluster, job);
   const plan = planJob(job, pods, cluster.clock.now());
   // the status names what ended before anybody lets go of it

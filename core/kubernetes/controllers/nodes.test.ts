@@ -2,12 +2,9 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import type { Clock } from "../../ground/platform/clock.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
-import { Api } from "../server/api.ts";
-import { ClusterIps } from "../server/cluster-ips.ts";
+import type { Api } from "../server/api.ts";
 import { isReady } from "../server/conditions.ts";
-import { noEncryption } from "../server/encryption-config.ts";
-import { MemoryStore } from "../server/testing/memory-store.ts";
-import { plainKinds } from "../server/testing/plain-kinds.ts";
+import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
 import { Cluster, MIRRORED } from "./cluster.ts";
 import { InnerDoor } from "./inner-door.ts";
 import { PretendedNode } from "./pretended/node.ts";
@@ -15,7 +12,6 @@ import { PretendedPods } from "./pretended/pods.ts";
 import { NodeLifecycle } from "./nodes.ts";
 import { taintsOf } from "./taints.ts";
 
-const context = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined } as const;
 let ahead: number;
 /** Timers are real; what is read from it can be put forward. */
 const clock: Clock = { now: () => nodeClock.now() + ahead, monotonic: () => nodeClock.monotonic() + ahead, after: (ms, fire) => nodeClock.after(ms, fire) };
@@ -24,7 +20,7 @@ let cluster: Cluster;
 let lifecycle: NodeLifecycle;
 let kubelets: Record<string, readonly { sync(): Promise<number> }[]>;
 
-const make = (plural: string, namespace: string, body: object): Promise<unknown> => api.named("", plural)!.writes.create(namespace, { ...body }, context);
+const make = (plural: string, namespace: string, body: object): Promise<unknown> => api.named("", plural)!.writes.create(namespace, { ...body }, TESTER);
 const pod = (name: string): KubeObject | undefined => cluster.get("pods", "default", name);
 const state = (name: string): string => {
   const one = pod(name);
@@ -45,11 +41,8 @@ async function pass(seconds: number, ...alive: string[]): Promise<void> {
 }
 
 beforeEach(async () => {
-  let uid = 0;
   ahead = 0;
-  const store = new MemoryStore();
-  const around = { root: "/registry", transformerFor: noEncryption, eventTtl: 3600, watchCache: false, ips: new ClusterIps("10.96.0.0/24") };
-  api = new Api({ ...around, store, kinds: plainKinds, clock, draw: () => 0.5, newUid: () => `uid-${++uid}`, log: () => undefined });
+  api = memoryApi(clock);
   cluster = new Cluster({ door: new InnerDoor(api), mirrored: MIRRORED, clock, draw: () => 0.5, log: () => undefined });
   lifecycle = new NodeLifecycle(cluster);
   kubelets = Object.fromEntries(

@@ -14,10 +14,6 @@ export function ownerOf(object: KubeObject): OwnerReference {
   };
 }
 
-export function isOwnedBy(object: KubeObject, owner: KubeObject): boolean {
-  return object.metadata.ownerReferences?.some(({ uid, controller }) => controller === true && uid === owner.metadata.uid) === true;
-}
-
 /** Its containers have ended, and will not be started again. */
 export function hasEnded(pod: KubeObject): boolean {
   return ["Succeeded", "Failed"].includes(textAt(pod, "status.phase"));

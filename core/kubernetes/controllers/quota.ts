@@ -1,7 +1,7 @@
 /** How much of each ResourceQuota is used (kubernetes pkg/controller/resourcequota). Admission refuses by what is written here. */
 import { at, type JsonMap, sameJson } from "../server/kube-object.ts";
 import { countedBy, usedOf } from "../server/admission/quota-usage.ts";
-import { type Cluster, MIRRORED, type Mirrored } from "./cluster.ts";
+import type { Cluster } from "./cluster.ts";
 
 export async function syncQuotas(cluster: Cluster): Promise<void> {
   for (const quota of cluster.all("resourcequotas")) {
@@ -10,11 +10,7 @@ export async function syncQuotas(cluster: Cluster): Promise<void> {
     const used: JsonMap = {};
     for (const name of Object.keys(hard)) {
       const { group, plural } = countedBy(name);
-      const isMirrored = sameJson(MIRRORED[plural as Mirrored], {});
-      const objects = isMirrored
-        ? cluster.all(plural as Mirrored).filter(({ metadata }) => metadata.namespace === namespace)
-        : await cluster.door.list(group, plural, namespace);
-      used[name] = usedOf(quota, name, objects);
+      used[name] = usedOf(quota, name, await cluster.list(group, plural, namespace));
     }
     const status = Object.keys(hard).length === 0 ? {} : { hard, used };
     if (!sameJson(at(quota, "status") ?? {}, status))

@@ -2,7 +2,7 @@
 import { at, numberAt, sameJson } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { isReady } from "../server/conditions.ts";
-import { dispensable, isActive, isOwnedBy, podFrom } from "./pods.ts";
+import { dispensable, isActive, podFrom } from "./pods.ts";
 
 const KINDS = [
   { group: "apps", plural: "replicasets", name: "replicaset-controller" },
@@ -16,7 +16,7 @@ export async function syncReplicaSets(cluster: Cluster): Promise<void> {
 async function syncKind(cluster: Cluster, { group, plural, name }: (typeof KINDS)[number]): Promise<void> {
   for (const set of cluster.all(plural)) {
     if (set.metadata.deletionTimestamp !== undefined) continue;
-    const pods = cluster.all("pods").filter((pod) => isActive(pod) && isOwnedBy(pod, set));
+    const pods = cluster.ownedBy("pods", set).filter(isActive);
     const wanted = numberAt(set, "spec.replicas", 1);
     for (let count = pods.length; count < wanted; count++) {
       const pod = await cluster.create("", "pods", podFrom(set), name);

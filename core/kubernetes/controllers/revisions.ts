@@ -5,7 +5,7 @@
 import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, type JsonMap, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { isOwnedBy, ownerOf, templateHash } from "./pods.ts";
+import { ownerOf, templateHash } from "./pods.ts";
 
 const HISTORY = 10;
 
@@ -33,10 +33,7 @@ export function revisionName(set: KubeObject): string {
  * @param inUse names of revisions that pods still follow
  */
 export async function keepRevisions(cluster: Cluster, set: KubeObject, label: string, inUse: ReadonlySet<string>, manager: string): Promise<void> {
-  const all = cluster
-    .all("controllerrevisions")
-    .filter((one) => isOwnedBy(one, set))
-    .sort((a, b) => numberAt(a, "revision", 0) - numberAt(b, "revision", 0));
+  const all = cluster.ownedBy("controllerrevisions", set).sort((a, b) => numberAt(a, "revision", 0) - numberAt(b, "revision", 0));
   const name = revisionName(set);
   const newest = numberAt(all.at(-1), "revision", 0);
   const data = dataOf(set);

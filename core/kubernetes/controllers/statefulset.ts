@@ -6,7 +6,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { isReady } from "../server/conditions.ts";
-import { isActive, isOwnedBy, podFrom } from "./pods.ts";
+import { isActive, podFrom } from "./pods.ts";
 import { keepRevisions, mentioned, revisionName, setAt } from "./revisions.ts";
 
 const NAME = "statefulset-controller";
@@ -48,7 +48,7 @@ export async function syncStatefulSets(cluster: Cluster): Promise<void> {
 }
 
 async function syncOne(cluster: Cluster, set: KubeObject): Promise<void> {
-  const pods = cluster.all("pods").filter((pod) => isOwnedBy(pod, set));
+  const pods = cluster.ownedBy("pods", set);
   await keepRevisions(
     cluster,
     set,

@@ -33,12 +33,20 @@ class Source {
     throw new DecodeError(start, "a varint of at most 10 bytes", "a longer one", path);
   }
 
+  /** Tags and lengths: nearly all are one byte, and a bigint for each would cost more than the rest of the reading. */
+  mostlySmall(end: number, path: string): number | bigint {
+    const byte = this.position < end ? this.buffer[this.position] : undefined;
+    if (byte === undefined || byte >= 0x80) return this.varint(end, path);
+    this.position++;
+    return byte;
+  }
+
   /** end of the length-delimited value that starts here */
   span(end: number, path: string): number {
     const start = this.position;
-    const length = this.varint(end, path);
+    const length = this.mostlySmall(end, path);
     const left = end - this.position;
-    if (length > BigInt(left)) throw new DecodeError(start, `at most ${left} bytes`, `a length of ${length}`, path);
+    if (length > left) throw new DecodeError(start, `at most ${left} bytes`, `a length of ${length}`, path);
     return this.position + Number(length);
   }
 
@@ -75,10 +83,10 @@ const WIRE_NAMES: readonly string[] = ["varint", "64-bit", "length-delimited", "
 function eachField(source: Source, end: number, path: string, visit: (no: number, wire: number) => boolean): void {
   while (source.position < end) {
     const start = source.position;
-    const tag = source.varint(end, path);
-    const no = Number(tag >> 3n);
+    const tag = source.mostlySmall(end, path);
+    const no = typeof tag === "number" ? tag >> 3 : Number(tag >> 3n);
     if (no === 0) throw new DecodeError(start, "a field number", "0", path);
-    const wire = Number(tag & 7n);
+    const wire = typeof tag === "number" ? tag & 7 : Number(tag & 7n);
     if (!visit(no, wire)) source.skip(wire, end, path);
   }
 }

@@ -6,10 +6,23 @@ export function isMap(value: unknown): value is JsonMap {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
+/** Paths are asked for by the million, and a name that is cut out anew is looked up slowly. Some come from clients, so there is an end. */
+const knownSteps = new Map<string, readonly string[]>();
+const KNOWN_PATHS_MAX = 2000;
+
+function stepsOf(path: string): readonly string[] {
+  let steps = knownSteps.get(path);
+  if (steps === undefined) {
+    if (knownSteps.size >= KNOWN_PATHS_MAX) knownSteps.clear();
+    knownSteps.set(path, (steps = path.split(".")));
+  }
+  return steps;
+}
+
 /** What stands at a path such as "spec.replicas"; undefined where there is nothing. */
 export function at(value: unknown, path: string): unknown {
   let here = value;
-  for (const step of path.split(".")) {
+  for (const step of stepsOf(path)) {
     if (!isMap(here)) return undefined;
     here = here[step];
   }

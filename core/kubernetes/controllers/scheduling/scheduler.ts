@@ -7,15 +7,27 @@ import type { Cluster } from "../cluster.ts";
 import { hasEnded, isActive } from "../pods.ts";
 import { claimsOf } from "../volumes.ts";
 import { decide, priorityOf } from "./decision.ts";
+import type { Place } from "./fit.ts";
 
 const NAME = "default-scheduler";
 const IDLE_MS = 30_000;
 /** All that it looks at. */
 export const SCHEDULED = { nodes: {}, pods: {}, persistentvolumeclaims: {}, persistentvolumes: {} } as const;
 
+/** All that decides about a pod that waits. */
+interface Situation {
+  readonly places: readonly Place[];
+  /** as mirrors hold them: a change makes another object */
+  readonly objects: readonly KubeObject[];
+}
+
 export class Scheduler {
   /** nodes by the uid of pods that have been bound, and of which the mirror does not say so yet */
   private readonly assumed = new Map<string, string>();
+
+  private situation: Situation = { places: [], objects: [] };
+  /** pods that fit nowhere are tried again when they change, or the situation does */
+  private readonly turnedAway = new WeakMap<KubeObject, Situation>();
 
   constructor(private readonly cluster: Cluster) {}
 
@@ -23,7 +35,8 @@ export class Scheduler {
   async sync(): Promise<number> {
     const { cluster, assumed } = this;
     const unbound = cluster.all("pods").filter((pod) => textAt(pod, "spec.nodeName") === "");
-    for (const uid of assumed.keys()) if (!unbound.some(({ metadata }) => metadata.uid === uid)) assumed.delete(uid);
+    const uids = new Set(unbound.map(({ metadata }) => metadata.uid));
+    for (const uid of assumed.keys()) if (!uids.has(uid)) assumed.delete(uid);
     const waiting = unbound.filter(
       (pod) =>
         isActive(pod) &&
@@ -31,36 +44,60 @@ export class Scheduler {
         (textAt(pod, "spec.schedulerName") || NAME) === NAME &&
         listAt(pod, "spec.schedulingGates").length === 0,
     );
-    // the room that is being made for a pod is not for lesser ones
-    for (const pod of waiting.sort((a, b) => priorityOf(b) - priorityOf(a))) if ((await this.place(pod)) === "preempts") break;
+    this.lookAround();
+    for (const pod of waiting.sort((a, b) => priorityOf(b) - priorityOf(a))) {
+      if (this.turnedAway.get(pod) === this.situation) continue;
+      const decision = decide(pod, this.situation.places, this.volumesOf(pod));
+      if ("node" in decision) await this.bind(pod, decision.node);
+      else if (decision.victims !== undefined) {
+        await this.turnAway(pod, decision.why);
+        await this.preempt(pod, decision.victims);
+        // the room that is being made for a pod is not for lesser ones
+        break;
+      } else {
+        const { situation } = this;
+        await this.turnAway(pod, decision.why);
+        this.turnedAway.set(pod, situation);
+      }
+    }
     return IDLE_MS;
   }
 
-  private async place(pod: KubeObject): Promise<"preempts" | undefined> {
+  private lookAround(): void {
     const { cluster, assumed } = this;
-    const pods = cluster.all("pods").filter((one) => !hasEnded(one));
-    const nodeOf = (one: KubeObject): string | undefined => textAt(one, "spec.nodeName") || assumed.get(one.metadata.uid!);
-    const places = cluster.all("nodes").map((node) => ({ node, pods: pods.filter((one) => nodeOf(one) === node.metadata.name) }));
-    const decision = decide(pod, places, this.volumesOf(pod));
-    if ("node" in decision) {
-      // where another scheduler was faster that is a conflict, and nothing is told
-      if ((await cluster.change("", "pods", pod, "binding", NAME, (found) => bound(found, decision.node, cluster.now()))) === undefined) return undefined;
-      assumed.set(pod.metadata.uid!, decision.node);
-      await cluster.tell(pod, "Normal", "Scheduled", `Successfully assigned ${pod.metadata.namespace!}/${pod.metadata.name!} to ${decision.node}`, NAME);
-      return undefined;
+    const nodeOf = (pod: KubeObject): string | undefined => textAt(pod, "spec.nodeName") || assumed.get(pod.metadata.uid!);
+    const [nodes, pods] = [cluster.all("nodes"), cluster.all("pods").filter((pod) => nodeOf(pod) !== undefined && !hasEnded(pod))];
+    const objects = [...nodes, ...pods, ...cluster.all("persistentvolumeclaims"), ...cluster.all("persistentvolumes")];
+    const before = this.situation.objects;
+    if (objects.length === before.length && objects.every((one, index) => one === before[index])) return;
+    this.situation = { objects, places: nodes.map((node) => ({ node, pods: pods.filter((pod) => nodeOf(pod) === node.metadata.name) })) };
+  }
+
+  private async bind(pod: KubeObject, node: string): Promise<void> {
+    const { cluster } = this;
+    // where another scheduler was faster that is a conflict, and nothing is told
+    if ((await cluster.change("", "pods", pod, "binding", NAME, (found) => bound(found, node, cluster.now()))) !== undefined) {
+      this.assumed.set(pod.metadata.uid!, node);
+      await cluster.tell(pod, "Normal", "Scheduled", `Successfully assigned ${pod.metadata.namespace!}/${pod.metadata.name!} to ${node}`, NAME);
     }
-    const { why: message, victims } = decision;
-    if (conditionOf(pod, "PodScheduled")?.["message"] !== message) {
-      await cluster.change("", "pods", pod, "status", NAME, (found) =>
-        withStatusCondition(found, { type: "PodScheduled", status: "False", reason: "Unschedulable", message }, cluster.now()),
-      );
-      await cluster.tell(pod, "Warning", "FailedScheduling", message, NAME);
+    this.lookAround();
+  }
+
+  private async turnAway(pod: KubeObject, message: string): Promise<void> {
+    const { cluster } = this;
+    if (conditionOf(pod, "PodScheduled")?.["message"] === message) return;
+    await cluster.change("", "pods", pod, "status", NAME, (found) =>
+      withStatusCondition(found, { type: "PodScheduled", status: "False", reason: "Unschedulable", message }, cluster.now()),
+    );
+    await cluster.tell(pod, "Warning", "FailedScheduling", message, NAME);
+    this.lookAround();
+  }
+
+  private async preempt(pod: KubeObject, victims: readonly KubeObject[]): Promise<void> {
+    for (const victim of victims.filter(isActive)) {
+      await this.cluster.remove("", "pods", victim, NAME);
+      await this.cluster.tell(victim, "Normal", "Preempted", `Preempted by pod ${pod.metadata.uid!} on node ${textAt(victim, "spec.nodeName")}`, NAME);
     }
-    for (const victim of victims?.filter(isActive) ?? []) {
-      await cluster.remove("", "pods", victim, NAME);
-      await cluster.tell(victim, "Normal", "Preempted", `Preempted by pod ${pod.metadata.uid!} on node ${textAt(victim, "spec.nodeName")}`, NAME);
-    }
-    return victims && "preempts";
   }
 
   /** @returns what is wrong with a claim, where something is */

@@ -1,0 +1,61 @@
+/** The objects of one resource as a watch has told them, found by name, by who controls them, and by their labels. Pure. */
+import type { KubeObject } from "../schema/index.ts";
+
+export type Labels = Readonly<Record<string, string>>;
+
+const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ""}/${metadata.name ?? ""}`;
+const labelTerms = (namespace: string, labels: Labels): string[] => Object.entries(labels).map(([name, value]) => `${namespace}/${name}=${value}`);
+
+/** What an object is found by: the uid of its controller, its namespace, and each of its labels there. */
+function termsOf({ metadata: { namespace = "", labels = {}, ownerReferences = [] } }: KubeObject): string[] {
+  return [...ownerReferences.filter(({ controller }) => controller === true).map(({ uid }) => `uid ${uid}`), `${namespace}/`, ...labelTerms(namespace, labels)];
+}
+
+export class Mirror {
+  private readonly objects = new Map<string, KubeObject>();
+  private readonly byTerm = new Map<string, Map<string, KubeObject>>();
+
+  all(): KubeObject[] {
+    return [...this.objects.values()];
+  }
+
+  get(namespace: string, name: string): KubeObject | undefined {
+    return this.objects.get(`${namespace}/${name}`);
+  }
+
+  ownedBy(owner: KubeObject): KubeObject[] {
+    return this.found(`uid ${owner.metadata.uid ?? ""}`);
+  }
+
+  /** Those of a namespace that have all these labels. */
+  labelled(namespace: string, labels: Labels): KubeObject[] {
+    const size = (term: string): number => this.byTerm.get(term)?.size ?? 0;
+    const [rarest = `${namespace}/`] = labelTerms(namespace, labels).sort((a, b) => size(a) - size(b));
+    return this.found(rarest).filter(({ metadata }) => Object.entries(labels).every(([name, value]) => metadata.labels?.[name] === value));
+  }
+
+  set(object: KubeObject): void {
+    const [key, terms] = [keyOf(object), termsOf(object)];
+    // under the terms that stay it keeps its place
+    this.unlist(key, terms);
+    this.objects.set(key, object);
+    for (const term of terms) this.byTerm.set(term, (this.byTerm.get(term) ?? new Map<string, KubeObject>()).set(key, object));
+  }
+
+  delete(object: KubeObject): void {
+    this.unlist(keyOf(object), []);
+    this.objects.delete(keyOf(object));
+  }
+
+  private found(term: string): KubeObject[] {
+    return [...(this.byTerm.get(term)?.values() ?? [])];
+  }
+
+  private unlist(key: string, but: readonly string[]): void {
+    const before = this.objects.get(key);
+    for (const term of before === undefined ? [] : termsOf(before)) {
+      const listed = this.byTerm.get(term);
+      if (!but.includes(term) && listed?.delete(key) === true && listed.size === 0) this.byTerm.delete(term);
+    }
+  }
+}

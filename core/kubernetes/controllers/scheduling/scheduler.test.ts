@@ -1,0 +1,69 @@
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { nodeClock as clock } from "../../../ground/platform/node/clock.ts";
+import type { Api } from "../../server/api.ts";
+import { conditionOf } from "../../server/conditions.ts";
+import { PLAIN_DELETE } from "../../server/delete-options.ts";
+import { textAt } from "../../server/kube-object.ts";
+import { memoryApi, TESTER } from "../../server/testing/memory-api.ts";
+import { Cluster } from "../cluster.ts";
+import { InnerDoor } from "../inner-door.ts";
+import { SCHEDULED, Scheduler } from "./scheduler.ts";
+
+let api: Api;
+let cluster: Cluster;
+let scheduler: Scheduler;
+
+const make = (plural: string, namespace: string, body: object): Promise<unknown> => api.named("", plural)!.writes.create(namespace, { ...body }, TESTER);
+const makePod = (name: string, spec: object = {}): Promise<unknown> =>
+  make("pods", "default", { metadata: { name }, spec: { containers: [{ name: "c", image: "nginx" }], ...spec } });
+const changeNode = (subresource: string, part: object): Promise<unknown> =>
+  api.named("", "nodes")!.writes.change("", "m1", subresource, TESTER, (node) => ({ ...node, ...part }));
+
+/** After a look of the scheduler: the pod's node, or why it has none. */
+async function fateOf(name: string): Promise<unknown> {
+  await scheduler.sync();
+  await cluster.settle();
+  const pod = cluster.get("pods", "default", name);
+  return pod && (textAt(pod, "spec.nodeName") || conditionOf(pod, "PodScheduled")?.["message"]);
+}
+
+beforeEach(async () => {
+  api = memoryApi(clock);
+  cluster = new Cluster({ door: new InnerDoor(api), mirrored: SCHEDULED, clock, draw: () => 0.5, log: () => undefined });
+  scheduler = new Scheduler(cluster);
+  await make("namespaces", "", { metadata: { name: "default" } });
+  await make("serviceaccounts", "default", { metadata: { name: "default" } });
+  await make("nodes", "", { metadata: { name: "m1" } });
+  await changeNode("", { spec: {} });
+  await changeNode("status", { status: { allocatable: { pods: "2" } } });
+  for (const name of ["a", "b", "c"]) await makePod(name);
+  cluster.start();
+  await expect.poll(() => cluster.filled).toBe(true);
+  expect(await fateOf("c")).toContain("1 Too many pods");
+  // once more: now it is turned away as it stands, with that message
+  expect([await fateOf("a"), await fateOf("b")]).toEqual(["m1", "m1"]);
+});
+afterEach(() => cluster.close());
+
+it("a pod that was turned away gets the place of one that goes", async () => {
+  await api.named("", "pods")!.writes.delete("default", "a", { ...PLAIN_DELETE, grace: 0 });
+  await expect.poll(() => fateOf("c")).toBe("m1");
+});
+
+it("or of one that has ended", async () => {
+  await api.named("", "pods")!.writes.change("default", "a", "status", TESTER, (pod) => ({ ...pod, status: { phase: "Succeeded" } }));
+  await expect.poll(() => fateOf("c")).toBe("m1");
+});
+
+it("is told the new reason when its node changes, and gets there by a change of its own", async () => {
+  await changeNode("", { spec: { taints: [{ key: "busy", effect: "NoSchedule" }] } });
+  await changeNode("status", { status: { allocatable: { pods: "3" } } });
+  await expect.poll(() => fateOf("c")).toContain("untolerated taint {busy: }");
+  await expect.poll(() => textAt(cluster.get("nodes", "", "m1"), "status.allocatable.pods")).toBe("3");
+  await scheduler.sync();
+  await api.named("", "pods")!.writes.change("default", "c", "", TESTER, (pod) => {
+    const spec = pod["spec"] as { readonly tolerations?: readonly object[] };
+    return { ...pod, spec: { ...spec, tolerations: [...(spec.tolerations ?? []), { key: "busy", operator: "Exists" }] } };
+  });
+  await expect.poll(() => fateOf("c")).toBe("m1");
+});

@@ -1,0 +1,27 @@
+/** The API on a store in memory, with ids and chance that are the same each time. */
+import type { Clock } from "../../../ground/platform/clock.ts";
+import { Api } from "../api.ts";
+import { ClusterIps } from "../cluster-ips.ts";
+import { noEncryption } from "../encryption-config.ts";
+import type { WriteContext } from "../writes.ts";
+import { MemoryStore } from "./memory-store.ts";
+import { plainKinds } from "./plain-kinds.ts";
+
+export const TESTER: WriteContext = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined };
+
+export function memoryApi(clock: Clock): Api {
+  let uid = 0;
+  return new Api({
+    store: new MemoryStore(),
+    root: "/registry",
+    kinds: plainKinds,
+    transformerFor: noEncryption,
+    eventTtl: 3600,
+    watchCache: false,
+    ips: new ClusterIps("10.96.0.0/24"),
+    clock,
+    draw: () => 0.5,
+    newUid: () => `uid-${++uid}`,
+    log: () => undefined,
+  });
+}
