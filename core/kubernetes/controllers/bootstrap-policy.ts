@@ -117,7 +117,7 @@ const CONTROLLERS: Readonly<Record<string, readonly JsonMap[]>> = {
     ...tends("apps", "statefulsets"),
     PODS,
     rule(ALL_OF, "apps", "controllerrevisions"),
-    rule(`create ${READ}`, "core", "persistentvolumeclaims"),
+    rule(`create ${READ} update`, "core", "persistentvolumeclaims"),
   ],
   "ttl-after-finished-controller": [rule(`delete ${READ}`, "batch", "jobs")],
 };

@@ -178,12 +178,13 @@ export class Cluster {
   }
 
   /** @returns undefined where it is there already, or is refused, which its owner is told */
-  async create(group: string, plural: string, object: JsonMap, manager: string): Promise<KubeObject | undefined> {
+  async create(group: string, plural: string, object: JsonMap, manager: string, onRefusal?: (message: string) => void): Promise<KubeObject | undefined> {
     try {
       return this.wrote(plural, await unless(["AlreadyExists", "NotFound"], this.door.create(group, plural, object, manager)));
     } catch (error) {
       const { ownerReferences: [owner] = [], namespace = "" } = object["metadata"] as KubeObject["metadata"];
       if (!(error instanceof ApiError) || (error.reason !== "Forbidden" && (owner === undefined || !isRefusal(error)))) throw error;
+      onRefusal?.(error.message);
       const now = this.clock.monotonic();
       for (const [uid, at] of this.refused) if (now - at > REFUSAL_MS) this.refused.delete(uid);
       if (owner === undefined || this.refused.has(owner.uid)) return undefined;

@@ -4,8 +4,9 @@ import { isReady, withStatusCondition } from "../server/conditions.ts";
 import { covers, withBudgetStatus } from "../server/eviction.ts";
 import { at, type JsonMap, numberAt, sameJson } from "../server/kube-object.ts";
 import type { Cluster, Mirrored } from "./cluster.ts";
-import { share } from "./deployment.ts";
 import type { Labels } from "./mirror.ts";
+import { controllerOf } from "./pods.ts";
+import { share } from "./workloads/counts.ts";
 
 const NAME = "disruption-controller";
 /** A pod whose eviction was granted and that is still there after so long was not evicted. */
@@ -16,9 +17,6 @@ const SCALED: Readonly<Record<string, Mirrored>> = {
   ReplicationController: "replicationcontrollers",
   StatefulSet: "statefulsets",
 };
-
-const controllerOf = (object: KubeObject): { readonly kind: string; readonly name: string } | undefined =>
-  object.metadata.ownerReferences?.find(({ controller }) => controller === true);
 
 /** What says how many there are to be of such a pod: a replica set's deployment, where it has one. */
 function scaledOwner(cluster: Cluster, object: KubeObject): KubeObject | undefined {

@@ -4,7 +4,7 @@ import { at, isMap, type JsonMap, listAt, sameJson, textAt } from "../server/kub
 import type { Cluster } from "./cluster.ts";
 import { isReady } from "../server/conditions.ts";
 import type { Labels } from "./mirror.ts";
-import { ownerOf } from "./pods.ts";
+import { hasEnded, ownerOf } from "./pods.ts";
 
 const NAME = "endpoint-controller";
 const SLICES = "endpointslice-controller";
@@ -21,31 +21,50 @@ function targetPort(pod: KubeObject, port: JsonMap): number | undefined {
 }
 
 interface Behind {
+  readonly service: KubeObject;
   /** pods that the service selects and that have an address */
   readonly pods: readonly KubeObject[];
   readonly ports: readonly JsonMap[];
 }
 
 function behind(service: KubeObject, selected: readonly KubeObject[]): Behind {
-  const chosen = selected
-    .filter((pod) => pod.metadata.deletionTimestamp === undefined && textAt(pod, "status.podIP") !== "")
-    .sort((a, b) => (a.metadata.name! < b.metadata.name! ? -1 : 1));
+  const chosen = selected.filter((pod) => !hasEnded(pod) && textAt(pod, "status.podIP") !== "").sort((a, b) => (a.metadata.name! < b.metadata.name! ? -1 : 1));
   const ports = listAt(service, "spec.ports")
     .filter(isMap)
     .flatMap((port) => {
       const number = chosen[0] === undefined ? undefined : targetPort(chosen[0], port);
       return number === undefined ? [] : [{ name: port["name"] ?? "", port: number, protocol: port["protocol"] ?? "TCP" }];
     });
-  return { pods: chosen, ports };
+  return { service, pods: chosen, ports };
 }
 
 const referenceTo = ({ metadata: { namespace, name, uid } }: KubeObject): JsonMap => ({ kind: "Pod", namespace, name, uid });
 
-function subsetsOf({ pods, ports }: Behind): JsonMap[] {
+const isGoing = (pod: KubeObject): boolean => pod.metadata.deletionTimestamp !== undefined;
+const publishesAll = (service: KubeObject): boolean => at(service, "spec.publishNotReadyAddresses") === true;
+const isServed = (service: KubeObject, pod: KubeObject): boolean => publishesAll(service) || (isReady(pod) && !isGoing(pod));
+
+/** The pods of a stateful set have names of their own below their service's. */
+function hostnameOf(service: KubeObject, pod: KubeObject): JsonMap {
+  const hostname = textAt(pod, "spec.hostname");
+  return hostname !== "" && textAt(pod, "spec.subdomain") === service.metadata.name ? { hostname } : {};
+}
+
+function labelsOf(service: KubeObject): Labels {
+  return { ...service.metadata.labels, ...(textAt(service, "spec.clusterIP") === "None" && { "service.kubernetes.io/headless": "" }) };
+}
+
+function subsetsOf({ service, pods: all, ports }: Behind): JsonMap[] {
+  const pods = all.filter((pod) => publishesAll(service) || !isGoing(pod));
   if (pods.length === 0) return [];
-  const address = (pod: KubeObject): JsonMap => ({ ip: textAt(pod, "status.podIP"), nodeName: textAt(pod, "spec.nodeName"), targetRef: referenceTo(pod) });
-  const ready = pods.filter(isReady).map(address);
-  const waiting = pods.filter((pod) => !isReady(pod)).map(address);
+  const address = (pod: KubeObject): JsonMap => ({
+    ip: textAt(pod, "status.podIP"),
+    ...hostnameOf(service, pod),
+    nodeName: textAt(pod, "spec.nodeName"),
+    targetRef: referenceTo(pod),
+  });
+  const ready = pods.filter((pod) => isServed(service, pod)).map(address);
+  const waiting = pods.filter((pod) => !isServed(service, pod)).map(address);
   const named = ports.map(({ name, ...port }) => (name === "" ? port : { name, ...port }));
   return [
     {
@@ -57,56 +76,49 @@ function subsetsOf({ pods, ports }: Behind): JsonMap[] {
 }
 
 /** The same as clients of today read it (kubernetes pkg/controller/endpointslice): one slice, since nobody here has a hundred pods behind a service. */
-async function syncSlice(cluster: Cluster, service: KubeObject, { pods, ports }: Behind): Promise<void> {
-  const { name = "", namespace = "", labels } = service.metadata;
+async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Promise<void> {
+  const { name = "", namespace = "" } = service.metadata;
+  const labels = { ...labelsOf(service), "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io", "kubernetes.io/service-name": name };
   const endpoints = pods.map((pod) => ({
     addresses: [textAt(pod, "status.podIP")],
-    conditions: { ready: isReady(pod), serving: isReady(pod), terminating: false },
+    conditions: { ready: isServed(service, pod), serving: isReady(pod), terminating: isGoing(pod) },
+    ...hostnameOf(service, pod),
     targetRef: referenceTo(pod),
     nodeName: textAt(pod, "spec.nodeName"),
   }));
   const [known] = cluster.ownedBy("endpointslices", service);
   if (known === undefined) {
-    const metadata = {
-      generateName: `${name}-`,
-      namespace,
-      labels: { ...labels, "endpointslice.kubernetes.io/managed-by": "endpointslice-controller.k8s.io", "kubernetes.io/service-name": name },
-      ownerReferences: [ownerOf(service)],
-    };
+    const metadata = { generateName: `${name}-`, namespace, labels, ownerReferences: [ownerOf(service)] };
     await cluster.create(
       "discovery.k8s.io",
       "endpointslices",
       { apiVersion: "discovery.k8s.io/v1", kind: "EndpointSlice", metadata, addressType: "IPv4", endpoints, ports },
       SLICES,
     );
-  } else if (!sameJson(listAt(known, "endpoints"), endpoints) || !sameJson(listAt(known, "ports"), ports)) {
-    await cluster.change("discovery.k8s.io", "endpointslices", known, "", SLICES, (found) => ({ ...found, endpoints, ports }));
+  } else if (!sameJson(listAt(known, "endpoints"), endpoints) || !sameJson(listAt(known, "ports"), ports) || !sameJson(known.metadata.labels, labels)) {
+    await cluster.change("discovery.k8s.io", "endpointslices", known, "", SLICES, (found) => ({
+      ...found,
+      metadata: { ...found.metadata, labels },
+      endpoints,
+      ports,
+    }));
   }
 }
 
 export async function syncEndpoints(cluster: Cluster): Promise<void> {
   for (const service of cluster.all("services")) {
     const selector = at(service, "spec.selector");
-    if (!isMap(selector)) continue;
+    if (!isMap(selector) || textAt(service, "spec.type") === "ExternalName") continue;
     const { name = "", namespace = "" } = service.metadata;
     const found = behind(service, cluster.labelled("pods", namespace, selector as Labels));
     const subsets = subsetsOf(found);
     const known = cluster.get("endpoints", namespace, name);
-    const labels = service.metadata.labels;
-    if (known === undefined) {
-      await cluster.create(
-        "",
-        "endpoints",
-        {
-          apiVersion: "v1",
-          kind: "Endpoints",
-          metadata: { name, namespace, ...(labels === undefined ? {} : { labels }) },
-          ...(subsets.length === 0 ? {} : { subsets }),
-        },
-        NAME,
-      );
-    } else if (!sameJson(listAt(known, "subsets"), subsets)) await cluster.change("", "endpoints", known, "", NAME, (current) => ({ ...current, subsets }));
-    await syncSlice(cluster, service, found);
+    const labels = labelsOf(service);
+    if (known === undefined)
+      await cluster.create("", "endpoints", { apiVersion: "v1", kind: "Endpoints", metadata: { name, namespace, labels }, subsets }, NAME);
+    else if (!sameJson(listAt(known, "subsets"), subsets) || !sameJson(known.metadata.labels ?? {}, labels))
+      await cluster.change("", "endpoints", known, "", NAME, (current) => ({ ...current, metadata: { ...current.metadata, labels }, subsets }));
+    await syncSlice(cluster, found);
   }
   for (const endpoints of cluster.all("endpoints")) {
     const { name = "", namespace = "" } = endpoints.metadata;

@@ -7,6 +7,7 @@ import { sameJson } from "../server/kube-object.ts";
 import { typeName } from "../server/served-type.ts";
 import type { Cluster } from "./cluster.ts";
 import type { Kind } from "./door.ts";
+import { withOwners } from "./workloads/ownership.ts";
 
 const NAME = "garbage-collector";
 const FOREGROUND = "foregroundDeletion";
@@ -85,11 +86,7 @@ async function removeIfStillOwned(cluster: Cluster, { type, object }: Found): Pr
 }
 
 async function disown(cluster: Cluster, { type, object }: Found, uids: readonly string[]): Promise<void> {
-  await cluster.change(type.group, type.plural, object, "", NAME, (now) => {
-    const left = now.metadata.ownerReferences?.filter((owner) => !uids.includes(owner.uid)) ?? [];
-    const { ownerReferences: _, ...metadata } = now.metadata;
-    return { ...now, metadata: left.length === 0 ? metadata : { ...metadata, ownerReferences: left } };
-  });
+  await cluster.change(type.group, type.plural, object, "", NAME, (now) => withOwners(now, (owners) => owners.filter(({ uid }) => !uids.includes(uid))));
 }
 
 async function release(cluster: Cluster, type: Kind, object: KubeObject, finalizer: string): Promise<void> {

@@ -14,6 +14,8 @@ export function ownerOf(object: KubeObject): OwnerReference {
   };
 }
 
+export const controllerOf = (object: KubeObject): OwnerReference | undefined => object.metadata.ownerReferences?.find(({ controller }) => controller === true);
+
 /** Its containers have ended, and will not be started again. */
 export function hasEnded(pod: KubeObject): boolean {
   return ["Succeeded", "Failed"].includes(textAt(pod, "status.phase"));

@@ -38,7 +38,8 @@ function selectsNode(selector: unknown, node: KubeObject): boolean {
   return terms.length === 0 || terms.some((term) => holdsOn(term, node));
 }
 
-function isWanted(pod: KubeObject, node: KubeObject): boolean {
+/** By its node selector and its affinity to nodes. */
+export function isWanted(pod: KubeObject, node: KubeObject): boolean {
   const selector = selectorOf({ matchLabels: at(pod, "spec.nodeSelector") })!;
   return matchesLabels(selector, node.metadata.labels) && selectsNode(at(pod, `spec.affinity.nodeAffinity.${REQUIRED}`), node);
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { KubeObject } from "../schema/index.ts";
+import type { KubeObject } from "../../schema/index.ts";
 import { revisionName } from "./revisions.ts";
 import { nextSteps } from "./statefulset.ts";
 
@@ -21,7 +21,7 @@ const pod = (ordinal: number, is: { ready?: boolean; revision?: string; going?: 
   status: { phase: is.phase ?? "Running", conditions: [{ type: "Ready", status: is.ready === false ? "False" : "True" }] },
 });
 const steps = (spec: object, ...pods: KubeObject[]): string[] =>
-  nextSteps(set(spec), pods).map((step) => ("create" in step ? `+${step.create}` : `-${step.remove.metadata.name!}`));
+  nextSteps(set(spec), pods, 0).map((step) => ("create" in step ? `+${step.create}` : `-${step.remove.metadata.name!}`));
 
 describe("a stateful set", () => {
   it("makes one pod after the other, each when those before it are ready", () => {

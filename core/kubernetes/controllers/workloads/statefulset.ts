@@ -2,11 +2,13 @@
  * StatefulSets: pods with ordinals that keep their names, made one after the other and taken away from the last (kubernetes
  * pkg/controller/statefulset). A pod below an update's partition is made from the template that the others had before.
  */
-import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
-import type { Cluster } from "./cluster.ts";
-import { isReady } from "../server/conditions.ts";
-import { isActive, podFrom } from "./pods.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt } from "../../server/kube-object.ts";
+import type { Cluster } from "../cluster.ts";
+import { isReady } from "../../server/conditions.ts";
+import { isActive, ownerOf, podFrom } from "../pods.ts";
+import { isAvailable, msUntilNext } from "./availability.ts";
+import { claim, withOwners } from "./ownership.ts";
 import { keepRevisions, mentioned, revisionName, setAt } from "./revisions.ts";
 
 const NAME = "statefulset-controller";
@@ -14,8 +16,10 @@ const HASH = "controller-revision-hash";
 
 export type Step = { readonly create: string } | { readonly remove: KubeObject };
 
+const ordinal = ({ metadata }: KubeObject): number => Number(/\d+$/.exec(metadata.name!)?.[0]);
+
 /** What to do now; what is left comes when the pods have followed. Pure. */
-export function nextSteps(set: KubeObject, pods: readonly KubeObject[]): Step[] {
+export function nextSteps(set: KubeObject, pods: readonly KubeObject[], now: number): Step[] {
   const [first, count] = [numberAt(set, "spec.ordinals.start", 0), numberAt(set, "spec.replicas", 1)];
   const all = textAt(set, "spec.podManagementPolicy") === "Parallel";
   const names = Array.from({ length: count }, (_, index) => `${set.metadata.name!}-${first + index}`);
@@ -24,10 +28,9 @@ export function nextSteps(set: KubeObject, pods: readonly KubeObject[]): Step[] 
     const pod = pods.find(({ metadata }) => metadata.name === name);
     if (pod === undefined) steps.push({ create: name });
     else if (!isActive(pod) && pod.metadata.deletionTimestamp === undefined) steps.push({ remove: pod });
-    else if (all || (isReady(pod) && isActive(pod))) continue;
+    else if (all || (isAvailable(set, pod, now) && isActive(pod))) continue;
     if (!all) return steps;
   }
-  const ordinal = (pod: KubeObject): number => Number(/\d+$/.exec(pod.metadata.name!)?.[0]);
   const last = [...pods].sort((a, b) => ordinal(b) - ordinal(a));
   const surplus = last.filter(({ metadata }) => !names.includes(metadata.name!));
   for (const pod of all ? surplus : surplus.slice(0, 1)) if (pod.metadata.deletionTimestamp === undefined) steps.push({ remove: pod });
@@ -38,17 +41,22 @@ export function nextSteps(set: KubeObject, pods: readonly KubeObject[]): Step[] 
     if (ordinal(pod) < numberAt(set, "spec.updateStrategy.rollingUpdate.partition", 0)) break;
     if (pod.metadata.deletionTimestamp !== undefined) break;
     if (pod.metadata.labels?.[HASH] !== revision) return [{ remove: pod }];
-    if (!isReady(pod)) break;
+    if (!isAvailable(set, pod, now)) break;
   }
   return steps;
 }
 
-export async function syncStatefulSets(cluster: Cluster): Promise<void> {
-  for (const set of cluster.all("statefulsets")) if (set.metadata.deletionTimestamp === undefined) await syncOne(cluster, set);
+/** @returns ms until something is due */
+export async function syncStatefulSets(cluster: Cluster): Promise<number> {
+  let next = Infinity;
+  for (const set of cluster.all("statefulsets")) if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, set));
+  return next;
 }
 
-async function syncOne(cluster: Cluster, set: KubeObject): Promise<void> {
-  const pods = cluster.ownedBy("pods", set);
+async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
+  const pods = await claim(cluster, "pods", set, NAME, (pod) => pod.metadata.name === `${set.metadata.name!}-${ordinal(pod)}`);
+  const now = cluster.clock.now();
+  for (const pod of pods) await tieClaims(cluster, set, pod);
   await keepRevisions(
     cluster,
     set,
@@ -58,14 +66,32 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<void> {
   );
   const told = (verb: string, name: string): Promise<void> =>
     cluster.tell(set, "Normal", `Successful${verb}`, `${verb.toLowerCase()} Pod ${name} in StatefulSet ${set.metadata.name!} successful`, NAME);
-  for (const step of nextSteps(set, pods)) {
+  for (const step of nextSteps(set, pods, now)) {
     if ("remove" in step) {
       await cluster.remove("", "pods", step.remove, NAME);
       await told("Delete", step.remove.metadata.name!);
     } else if ((await cluster.create("", "pods", await podNamed(cluster, versionFor(cluster, set, step.create), step.create), NAME)) !== undefined)
       await told("Create", step.create);
   }
-  await tellStatus(cluster, set, pods.filter(isActive));
+  await tellStatus(cluster, set, pods.filter(isActive), now);
+  return msUntilNext(set, pods, now);
+}
+
+/** Claims stay, unless the set's retention policy gives them an owner to go with: the set, or a pod that is one too many. */
+async function tieClaims(cluster: Cluster, set: KubeObject, pod: KubeObject): Promise<void> {
+  const deletes = (when: string): boolean => textAt(set, `spec.persistentVolumeClaimRetentionPolicy.${when}`) === "Delete";
+  const place = ordinal(pod) - numberAt(set, "spec.ordinals.start", 0);
+  const isSurplus = place < 0 || place >= numberAt(set, "spec.replicas", 1);
+  const wanted = (isSurplus && deletes("whenScaled") ? [pod] : deletes("whenDeleted") ? [set] : []).map(ownerOf);
+  const tied = (found: KubeObject): KubeObject =>
+    withOwners(found, (owners) => {
+      const others = owners.filter(({ uid }) => uid !== set.metadata.uid && uid !== pod.metadata.uid);
+      return others.some(({ controller }) => controller === true) ? others : [...others, ...wanted];
+    });
+  for (const template of listAt(set, "spec.volumeClaimTemplates")) {
+    const found = cluster.get("persistentvolumeclaims", set.metadata.namespace!, `${textAt(template, "metadata.name")}-${pod.metadata.name!}`);
+    if (found !== undefined && !sameJson(tied(found), found)) await cluster.change("", "persistentvolumeclaims", found, "", NAME, tied);
+  }
 }
 
 /** The set as the pod of that name is to know it: below the partition of an update, as it was before. */
@@ -78,19 +104,24 @@ function versionFor(cluster: Cluster, set: KubeObject, name: string): KubeObject
 /** A pod of that name with its claims, which are made where they are missing and stay when it goes. */
 async function podNamed(cluster: Cluster, set: KubeObject, name: string): Promise<JsonMap> {
   const claims = listAt(set, "spec.volumeClaimTemplates").filter(isMap);
-  const volumes = claims.map((claim) => ({
-    name: textAt(claim, "metadata.name"),
-    persistentVolumeClaim: { claimName: `${textAt(claim, "metadata.name")}-${name}` },
+  const volumes = claims.map((template) => ({
+    name: textAt(template, "metadata.name"),
+    persistentVolumeClaim: { claimName: `${textAt(template, "metadata.name")}-${name}` },
   }));
-  for (const [index, claim] of claims.entries()) {
+  for (const [index, template] of claims.entries()) {
     const { claimName } = volumes[index]!.persistentVolumeClaim;
     const metadata = {
-      ...(claim["metadata"] as JsonMap),
+      ...(template["metadata"] as JsonMap),
       name: claimName,
       namespace: set.metadata.namespace!,
-      labels: { ...(at(claim, "metadata.labels") as JsonMap | undefined), ...(at(set, "spec.selector.matchLabels") as JsonMap | undefined) },
+      labels: { ...(at(template, "metadata.labels") as JsonMap | undefined), ...(at(set, "spec.selector.matchLabels") as JsonMap | undefined) },
     };
-    const made = await cluster.create("", "persistentvolumeclaims", { apiVersion: "v1", kind: "PersistentVolumeClaim", metadata, spec: claim["spec"] }, NAME);
+    const made = await cluster.create(
+      "",
+      "persistentvolumeclaims",
+      { apiVersion: "v1", kind: "PersistentVolumeClaim", metadata, spec: template["spec"] },
+      NAME,
+    );
     if (made !== undefined)
       await cluster.tell(set, "Normal", "SuccessfulCreate", `create Claim ${claimName} Pod ${name} in StatefulSet ${set.metadata.name!} success`, NAME);
   }
@@ -108,7 +139,7 @@ async function podNamed(cluster: Cluster, set: KubeObject, name: string): Promis
   return { ...pod, metadata: { ...metadata, name, generateName: `${set.metadata.name!}-` } };
 }
 
-async function tellStatus(cluster: Cluster, set: KubeObject, pods: readonly KubeObject[]): Promise<void> {
+async function tellStatus(cluster: Cluster, set: KubeObject, pods: readonly KubeObject[], now: number): Promise<void> {
   const revision = revisionName(set);
   const of = (name: string): number => pods.filter((pod) => pod.metadata.labels?.[HASH] === name).length;
   const ready = pods.filter(isReady).length;
@@ -124,7 +155,7 @@ async function tellStatus(cluster: Cluster, set: KubeObject, pods: readonly Kube
     currentRevision: current,
     updateRevision: revision,
     collisionCount: 0,
-    availableReplicas: ready,
+    availableReplicas: pods.filter((pod) => isAvailable(set, pod, now)).length,
   };
   if (!sameJson(at(set, "status"), status)) await cluster.change("apps", "statefulsets", set, "status", NAME, (found) => ({ ...found, status }));
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { KubeObject } from "../schema/index.ts";
+import type { KubeObject } from "../../schema/index.ts";
 import { dueTimes } from "./cronjobs.ts";
 import { parseIndexes, planJob, printIndexes } from "./jobs.ts";
 

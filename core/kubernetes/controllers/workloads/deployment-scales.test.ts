@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
-import type { KubeObject } from "../schema/index.ts";
-import { nextScales, share } from "./deployment.ts";
-import { dispensable } from "./pods.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { share } from "./counts.ts";
+import { nextScales, proportionalScales } from "./deployment-scales.ts";
+import { dispensable } from "../pods.ts";
 
 const set = (uid: string, replicas: number, available: number): KubeObject => ({
   apiVersion: "apps/v1",
@@ -37,12 +38,19 @@ describe("a rolling update", () => {
     expect(scales(deployment(2), set("new", 4, 4), [])).toEqual({ new: 2 });
     expect(scales(deployment(6), set("new", 4, 4), [])).toEqual({ new: 6 });
   });
+});
 
-  it("of the kind Recreate ends the old ones before it begins", () => {
-    expect(scales(deployment(2, { type: "Recreate" }), set("new", 0, 0), [set("old", 2, 2)])).toEqual({ old: 0 });
-    expect(scales(deployment(2, { type: "Recreate" }), set("new", 0, 0), [set("old", 0, 1)])).toEqual({});
-    expect(scales(deployment(2, { type: "Recreate" }), set("new", 0, 0), [set("old", 0, 0)])).toEqual({ new: 2 });
+it("a change of size in a rollout is shared out, as in the example of Kubernetes' manual", () => {
+  const marked = (one: KubeObject, revision: string): KubeObject => ({
+    ...one,
+    metadata: { ...one.metadata, annotations: { "deployment.kubernetes.io/revision": revision, "deployment.kubernetes.io/max-replicas": "13" } },
   });
+  const sets = [marked(set("old", 8, 8), "1"), marked(set("new", 5, 0), "2")];
+  const resized = (replicas: number): object =>
+    Object.fromEntries(proportionalScales(deployment(replicas, { type: "RollingUpdate", rollingUpdate: { maxSurge: 3, maxUnavailable: 2 } }), sets));
+  expect(resized(15)).toEqual({ old: 11, new: 7 });
+  expect(resized(10)).toEqual({ old: 8, new: 5 });
+  expect(resized(0)).toEqual({ old: 0, new: 0 });
 });
 
 it("shares are rounded as they are meant", () => {

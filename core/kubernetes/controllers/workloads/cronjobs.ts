@@ -1,11 +1,11 @@
 /** Cron jobs: a job for each time that is due (kubernetes pkg/controller/cronjob). */
-import type { KubeObject } from "../schema/index.ts";
-import { type CalendarTimes, nextTime } from "../../ground/schedule/calendar.ts";
-import { cronTimes } from "../../ground/schedule/crontab.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../server/kube-object.ts";
-import type { Cluster } from "./cluster.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { type CalendarTimes, nextTime } from "../../../ground/schedule/calendar.ts";
+import { cronTimes } from "../../../ground/schedule/crontab.ts";
+import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../../server/kube-object.ts";
+import type { Cluster } from "../cluster.ts";
 import { isFinished } from "./jobs.ts";
-import { ownerOf } from "./pods.ts";
+import { ownerOf } from "../pods.ts";
 
 const NAME = "cronjob-controller";
 const AT = "batch.kubernetes.io/cronjob-scheduled-timestamp";

@@ -2,11 +2,11 @@
  * Jobs: pods until enough of them have succeeded (kubernetes pkg/controller/job). Each pod carries a finalizer until its end has been
  * written into the job's status, so that none is counted twice and none that is deleted is forgotten.
  */
-import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../server/kube-object.ts";
-import type { Cluster } from "./cluster.ts";
-import { isReady } from "../server/conditions.ts";
-import { hasEnded, podFrom } from "./pods.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../../server/kube-object.ts";
+import type { Cluster } from "../cluster.ts";
+import { isReady } from "../../server/conditions.ts";
+import { hasEnded, podFrom } from "../pods.ts";
 
 const NAME = "job-controller";
 const TRACKED = "batch.kubernetes.io/job-tracking";

@@ -2,10 +2,11 @@
  * The templates that daemon sets and stateful sets have had, as ControllerRevisions (kubernetes pkg/controller/history): `kubectl rollout
  * history` lists them and `undo` goes back to one, which then becomes the newest again.
  */
-import type { KubeObject } from "../schema/index.ts";
-import { at, isMap, type JsonMap, numberAt, sameJson, textAt } from "../server/kube-object.ts";
-import type { Cluster } from "./cluster.ts";
-import { ownerOf, templateHash } from "./pods.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { at, isMap, type JsonMap, numberAt, sameJson, textAt } from "../../server/kube-object.ts";
+import type { Cluster } from "../cluster.ts";
+import { ownerOf, templateHash } from "../pods.ts";
+import { claim } from "./ownership.ts";
 
 const HISTORY = 10;
 
@@ -33,7 +34,7 @@ export function revisionName(set: KubeObject): string {
  * @param inUse names of revisions that pods still follow
  */
 export async function keepRevisions(cluster: Cluster, set: KubeObject, label: string, inUse: ReadonlySet<string>, manager: string): Promise<void> {
-  const all = cluster.ownedBy("controllerrevisions", set).sort((a, b) => numberAt(a, "revision", 0) - numberAt(b, "revision", 0));
+  const all = (await claim(cluster, "controllerrevisions", set, manager)).sort((a, b) => numberAt(a, "revision", 0) - numberAt(b, "revision", 0));
   const name = revisionName(set);
   const newest = numberAt(all.at(-1), "revision", 0);
   const data = dataOf(set);

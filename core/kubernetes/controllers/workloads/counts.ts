@@ -1,0 +1,14 @@
+/** Numbers of pods, as specs ask for them and statuses tell them. Pure. */
+import type { JsonMap } from "../../server/kube-object.ts";
+
+/** "25%" or 1, of so many. */
+export function share(value: unknown, of: number, up: boolean): number {
+  if (typeof value === "number") return value;
+  const percent = /^(\d+)%$/.exec(String(value))?.[1];
+  if (percent === undefined) return 0;
+  const exact = (Number(percent) * of) / 100;
+  return up ? Math.ceil(exact) : Math.floor(exact);
+}
+
+/** A status leaves most of its counts out where they are 0. */
+export const positive = (counts: Readonly<Record<string, number>>): JsonMap => Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0));

@@ -1,0 +1,35 @@
+/** DaemonSets: one pod on each node (kubernetes pkg/controller/daemon). */
+import type { KubeObject } from "../../schema/index.ts";
+import { sameJson } from "../../server/kube-object.ts";
+import type { Cluster } from "../cluster.ts";
+import { msUntilNext } from "./availability.ts";
+import { HASH, planDaemons, podFor } from "./daemon-plan.ts";
+import { claim } from "./ownership.ts";
+import { keepRevisions, mentioned } from "./revisions.ts";
+
+const NAME = "daemonset-controller";
+
+/** @returns ms until something is due */
+export async function syncDaemonSets(cluster: Cluster): Promise<number> {
+  let next = Infinity;
+  for (const set of cluster.all("daemonsets")) if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, set));
+  return next;
+}
+
+async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
+  const pods = await claim(cluster, "pods", set, NAME);
+  const inUse = mentioned(set, pods, (label) => `${set.metadata.name!}-${label}`);
+  await keepRevisions(cluster, set, HASH, inUse, NAME);
+  const now = cluster.clock.now();
+  const { create, remove, status } = planDaemons(set, cluster.all("nodes"), pods, now);
+  for (const node of create) {
+    const pod = await cluster.create("", "pods", podFor(set, node), NAME);
+    if (pod !== undefined) await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
+  }
+  for (const pod of remove) {
+    await cluster.remove("", "pods", pod, NAME);
+    await cluster.tell(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, NAME);
+  }
+  if (!sameJson(set["status"], status)) await cluster.change("apps", "daemonsets", set, "status", NAME, (found) => ({ ...found, status }));
+  return msUntilNext(set, pods, now);
+}

@@ -1,0 +1,93 @@
+/** What a deployment says of itself: its counts, whether it is available, and whether its rollout gets on in time. Pure. */
+import type { KubeObject } from "../../schema/index.ts";
+import { conditionOf } from "../../server/conditions.ts";
+import { at, isMap, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/kube-object.ts";
+import { positive } from "./counts.ts";
+import { availableOf, leewayOf, replicasOf, sum, wantedBy } from "./deployment-scales.ts";
+
+/** progressDeadlineSeconds that means none */
+const NO_DEADLINE = 2 ** 31 - 1;
+const DONE = "NewReplicaSetAvailable";
+const LATE = "ProgressDeadlineExceeded";
+const PAUSED = "DeploymentPaused";
+
+interface Saying {
+  readonly status: string;
+  readonly reason: string;
+  readonly message: string;
+  /** its time is renewed although it says nothing new */
+  readonly again?: boolean;
+}
+
+export interface Sets {
+  /** that of the present template; a paused deployment may have none */
+  readonly current: KubeObject | undefined;
+  /** it has just been made */
+  readonly isNew: boolean;
+  readonly all: readonly KubeObject[];
+}
+
+/** When a rollout that gets no further is late; Infinity where none is under way. */
+export function deadlineOf(deployment: KubeObject): number {
+  const progress = conditionOf(deployment, "Progressing");
+  if (progress === undefined || [DONE, LATE, PAUSED].includes(textAt(progress, "reason"))) return Infinity;
+  return Date.parse(textAt(progress, "lastUpdateTime")) + numberAt(deployment, "spec.progressDeadlineSeconds", NO_DEADLINE) * 1000 || Infinity;
+}
+
+/** @returns undefined where what it said stands */
+function progressOf(deployment: KubeObject, counts: Readonly<Record<string, number>>, { current, isNew }: Sets, now: number): Saying | undefined {
+  const before = textAt(conditionOf(deployment, "Progressing"), "reason");
+  if (at(deployment, "spec.paused") === true) return before === LATE ? undefined : { status: "Unknown", reason: PAUSED, message: "Deployment is paused" };
+  if (current === undefined) return undefined;
+  const name = JSON.stringify(current.metadata.name);
+  const { replicas = 0, updatedReplicas: updated = 0, availableReplicas: available } = counts;
+  if (isNew) return { status: "True", reason: "NewReplicaSetCreated", message: `Created new replica set ${name}`, again: true };
+  if ([replicas, updated, available].every((count) => count === wantedBy(deployment)))
+    return { status: "True", reason: DONE, message: `ReplicaSet ${name} has successfully progressed.` };
+  // pods that fail after a rollout do not begin it anew
+  if (before === DONE && replicas === updated) return undefined;
+  const had = (field: string): number => numberAt(deployment, `status.${field}`, 0);
+  const gained = ["updatedReplicas", "readyReplicas", "availableReplicas"].some((field) => counts[field]! > had(field));
+  if (gained || replicas - updated < had("replicas") - had("updatedReplicas"))
+    return { status: "True", reason: "ReplicaSetUpdated", message: `ReplicaSet ${name} is progressing.`, again: true };
+  if (before === PAUSED) return { status: "Unknown", reason: "DeploymentResumed", message: "Deployment is resumed" };
+  if (before === "") return { status: "True", reason: "FoundNewReplicaSet", message: `Found new replica set ${name}` };
+  return now > deadlineOf(deployment) ? { status: "False", reason: LATE, message: `ReplicaSet ${name} has timed out progressing.` } : undefined;
+}
+
+/** A condition that changes goes to the end. @param saying undefined: there is to be none */
+function withSaying(conditions: readonly JsonMap[], type: string, saying: Saying | undefined, now: number): readonly JsonMap[] {
+  const before = conditions.find((one) => one["type"] === type);
+  const others = conditions.filter((one) => one !== before);
+  if (saying === undefined) return others;
+  const { again = false, ...words } = saying;
+  if (!again && before?.["status"] === words.status && before["reason"] === words.reason && before["message"] === words.message) return conditions;
+  const lastTransitionTime = before?.["status"] === words.status ? before["lastTransitionTime"] : timeText(now);
+  return [...others, { type, ...words, lastUpdateTime: timeText(now), lastTransitionTime }];
+}
+
+export function statusOf(deployment: KubeObject, sets: Sets, now: number): JsonMap {
+  const { current, all } = sets;
+  const available = sum(all, availableOf);
+  const counts = {
+    replicas: sum(all, (set) => numberAt(set, "status.replicas", 0)),
+    updatedReplicas: numberAt(current, "status.replicas", 0),
+    readyReplicas: sum(all, (set) => numberAt(set, "status.readyReplicas", 0)),
+    availableReplicas: available,
+    unavailableReplicas: sum(all, replicasOf) - available,
+  };
+  let conditions: readonly JsonMap[] = listAt(deployment, "status.conditions").filter(isMap);
+  const say = (type: string, saying: Saying | undefined): void => void (conditions = withSaying(conditions, type, saying, now));
+  say(
+    "Available",
+    available >= wantedBy(deployment) - leewayOf(deployment).missing
+      ? { status: "True", reason: "MinimumReplicasAvailable", message: "Deployment has minimum availability." }
+      : { status: "False", reason: "MinimumReplicasUnavailable", message: "Deployment does not have minimum availability." },
+  );
+  const progress = progressOf(deployment, counts, sets, now);
+  if (numberAt(deployment, "spec.progressDeadlineSeconds", NO_DEADLINE) === NO_DEADLINE) say("Progressing", undefined);
+  else if (progress !== undefined) say("Progressing", progress);
+  const [failure] = all.flatMap((set) => conditionOf(set, "ReplicaFailure") ?? []);
+  say("ReplicaFailure", failure === undefined ? undefined : { status: "True", reason: textAt(failure, "reason"), message: textAt(failure, "message") });
+  return { observedGeneration: deployment.metadata.generation, ...positive(counts), conditions };
+}

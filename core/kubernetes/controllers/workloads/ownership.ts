@@ -1,0 +1,49 @@
+/**
+ * Who controls what follows from labels (kubernetes pkg/controller, ControllerRefManager): an owner lets go of what its selector no longer
+ * matches, and takes on what it matches and nobody controls. So a pod is taken out of service by a label, and a set that was deleted with
+ * --cascade=orphan finds its pods again.
+ */
+import { type KubeObject, type OwnerReference } from "../../schema/index.ts";
+import { at } from "../../server/kube-object.ts";
+import { matchesLabels, ownPods } from "../../server/selectors.ts";
+import type { Cluster } from "../cluster.ts";
+import type { Labels } from "../mirror.ts";
+import { controllerOf, ownerOf } from "../pods.ts";
+
+const GROUPS = { pods: "", replicasets: "apps", controllerrevisions: "apps" } as const;
+
+export function withOwners(object: KubeObject, change: (owners: readonly OwnerReference[]) => OwnerReference[]): KubeObject {
+  const { ownerReferences: before = [], ...metadata } = object.metadata;
+  const ownerReferences = change(before);
+  return { ...object, metadata: ownerReferences.length === 0 ? metadata : { ...metadata, ownerReferences } };
+}
+
+/** @param belongs asks more of them than labels @returns those that it controls now */
+export async function claim(
+  cluster: Cluster,
+  plural: keyof typeof GROUPS,
+  owner: KubeObject,
+  manager: string,
+  belongs: (object: KubeObject) => boolean = () => true,
+): Promise<KubeObject[]> {
+  const { namespace = "", uid } = owner.metadata;
+  const selector = ownPods(owner);
+  const matches = (one: KubeObject): boolean => selector !== undefined && matchesLabels(selector, one.metadata.labels) && belongs(one);
+  const isFree = (one: KubeObject): boolean => controllerOf(one) === undefined && one.metadata.deletionTimestamp === undefined && matches(one);
+  // whoever writes asks again: the object may have changed since it was seen
+  const change = (one: KubeObject, still: (found: KubeObject) => boolean, added: readonly OwnerReference[]): Promise<KubeObject | undefined> =>
+    cluster.change(GROUPS[plural], plural, one, "", manager, (found) =>
+      still(found) ? withOwners(found, (owners) => [...owners.filter((other) => other.uid !== uid), ...added]) : found,
+    );
+  const own: KubeObject[] = [];
+  for (const one of cluster.ownedBy(plural, owner)) {
+    if (matches(one)) own.push(one);
+    else await change(one, (found) => !matches(found), []);
+  }
+  const labels = at(owner, owner.kind === "ReplicationController" ? "spec.selector" : "spec.selector.matchLabels") ?? {};
+  for (const one of cluster.labelled(plural, namespace, labels as Labels).filter(isFree)) {
+    const adopted = await change(one, isFree, [ownerOf(owner)]);
+    if (adopted !== undefined && controllerOf(adopted)?.uid === uid) own.push(adopted);
+  }
+  return own;
+}

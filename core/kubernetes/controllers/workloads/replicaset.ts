@@ -1,0 +1,60 @@
+/** ReplicaSets, and the ReplicationControllers that were before them: as many pods as they ask for (kubernetes pkg/controller/replicaset). */
+import type { KubeObject } from "../../schema/index.ts";
+import { conditionOf, isReady } from "../../server/conditions.ts";
+import { at, numberAt, sameJson } from "../../server/kube-object.ts";
+import type { Cluster } from "../cluster.ts";
+import type { Labels } from "../mirror.ts";
+import { dispensable, isActive, podFrom } from "../pods.ts";
+import { isAvailable, msUntilNext } from "./availability.ts";
+import { positive } from "./counts.ts";
+import { claim } from "./ownership.ts";
+
+const KINDS = [
+  { group: "apps", plural: "replicasets", name: "replicaset-controller" },
+  { group: "", plural: "replicationcontrollers", name: "replication-controller" },
+] as const;
+
+/** @returns ms until something is due */
+export async function syncReplicaSets(cluster: Cluster): Promise<number> {
+  let next = Infinity;
+  for (const kind of KINDS)
+    for (const set of cluster.all(kind.plural)) if (set.metadata.deletionTimestamp === undefined) next = Math.min(next, await syncOne(cluster, kind, set));
+  return next;
+}
+
+async function syncOne(cluster: Cluster, { group, plural, name }: (typeof KINDS)[number], set: KubeObject): Promise<number> {
+  const pods = (await claim(cluster, "pods", set, name)).filter(isActive);
+  const wanted = numberAt(set, "spec.replicas", 1);
+  let refusal: string | undefined;
+  for (let count = pods.length; count < wanted; count++) {
+    const pod = await cluster.create("", "pods", podFrom(set), name, (message) => (refusal = message));
+    if (pod === undefined) break;
+    await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, name);
+  }
+  for (const pod of dispensable(pods, pods.length - wanted)) {
+    await cluster.remove("", "pods", pod, name);
+    await cluster.tell(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, name);
+  }
+  const now = cluster.clock.now();
+  const labels = Object.entries((at(set, "spec.template.metadata.labels") ?? {}) as Labels);
+  const failure = (): object =>
+    conditionOf(set, "ReplicaFailure") ?? {
+      type: "ReplicaFailure",
+      status: "True",
+      lastTransitionTime: cluster.now(),
+      reason: "FailedCreate",
+      message: refusal,
+    };
+  const status = {
+    replicas: pods.length,
+    ...positive({
+      fullyLabeledReplicas: pods.filter(({ metadata }) => labels.every(([key, value]) => metadata.labels?.[key] === value)).length,
+      readyReplicas: pods.filter(isReady).length,
+      availableReplicas: pods.filter((pod) => isAvailable(set, pod, now)).length,
+      observedGeneration: set.metadata.generation ?? 0,
+    }),
+    ...(refusal !== undefined && { conditions: [failure()] }),
+  };
+  if (!sameJson(at(set, "status"), status)) await cluster.change(group, plural, set, "status", name, (current) => ({ ...current, status }));
+  return msUntilNext(set, pods, now);
+}
