@@ -22,5 +22,7 @@ export default defineConfig({
     cssCodeSplit: false,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 1500,
+    // on a slow machine it would warn that compiling takes time
+    rolldownOptions: { checks: { pluginTimings: false } },
   },
 });

@@ -16,7 +16,7 @@ import { makeCaches } from "./code-cache.mjs";
 import { dist, isFresh, noteBuilt, project } from "./freshness.mjs";
 import { launcherText } from "./launcher.mjs";
 import { writeLicences } from "./licences.mjs";
-import { API, writeNpmPackage } from "./npm-package.mjs";
+import { writeNpmPackage } from "./npm-package.mjs";
 
 /** `ws` does without them. */
 const OPTIONAL = ["bufferutil", "utf-8-validate"];
@@ -39,7 +39,7 @@ const RARE = [
 ];
 /** What most commands of the tools never use: TLS, HTTP, digests, names. */
 const TOOL_RARE = ["node:crypto", "node:fs/promises", "node:http", "node:os", "node:tls"];
-/** just-bash is kept apart: half the lab's code, needed when a terminal is opened. */
+/** just-bash is kept apart: it is large, and few commands need it. */
 const SHELL_LIBRARY = "just-bash";
 /** No scripts of a launcher: node starts each from its file. */
 const THREADS = ["core/etcd/server/password-thread.mjs", "core/programs/jq/jq-thread.mjs"];
@@ -50,7 +50,7 @@ const PROGRAMS = {
   etcdctl: { tool: true, signals: true, ownAuthorities: true },
   etcdutl: { tool: true, signals: true },
   "kube-apiserver": {},
-  "quorum-lab": { parts: [SHELL_LIBRARY] },
+  "quorum-lab": { parts: [SHELL_LIBRARY], entry: "core/api/script.ts", calls: "main" },
 };
 
 /** @returns the files that are in it */
@@ -66,13 +66,17 @@ async function buildPrograms() {
   writeFileSync(join(dist, "package.json"), `${JSON.stringify({ type: "commonjs" })}\n`);
   const maps = !process.argv.includes("--without-maps");
   const mains = (tools) =>
-    Object.entries(PROGRAMS).flatMap(([name, { tool = false }]) => (tool === tools ? { in: join(project, `core/programs/${name}/main.ts`), out: name } : []));
-  const bundle = (entryPoints, options) => bundleScripts({ entryPoints, outdir: project, absWorkingDir: project }, { external: OPTIONAL, maps, ...options });
+    Object.entries(PROGRAMS).flatMap(([name, { tool = false, entry = `core/programs/${name}/main.ts` }]) =>
+      tool === tools ? { in: join(project, entry), out: name } : [],
+    );
+  const bundle = (entryPoints, options, more) =>
+    bundleScripts({ entryPoints, outdir: project, absWorkingDir: project, ...more }, { external: OPTIONAL, maps, ...options });
   const [threads, ...bundled] = await Promise.all([
     Promise.all(THREADS.map(buildThread)),
-    bundle([...mains(false), { in: join(project, "core/api/index.ts"), out: API }], { external: [...OPTIONAL, SHELL_LIBRARY], rare: [...RARE, SHELL_LIBRARY] }),
+    bundle(mains(false), { external: [...OPTIONAL, SHELL_LIBRARY], rare: RARE }),
     bundle(mains(true), { rare: [...RARE, ...TOOL_RARE] }),
-    bundle([{ in: fileURLToPath(import.meta.resolve(SHELL_LIBRARY)), out: SHELL_LIBRARY }]),
+    // it comes minified, and domino in it goes by the names of its functions
+    bundle([{ in: fileURLToPath(import.meta.resolve(SHELL_LIBRARY)), out: SHELL_LIBRARY }], {}, { minifySyntax: false }),
   ]);
   const scripts = bundled.flatMap((one) => one.scripts);
   for (const { name, text, map } of scripts) {

@@ -24,10 +24,11 @@ const firstLines = (nodeFlags) => `#!/bin/sh
  * @param {boolean} [options.signals] SIGINT and SIGTERM are noted from the first line on: a program with an end of its own (core/programs/node-io.ts)
  *   finds those that came while it was loaded in globalThis[Symbol.for("quorum-lab.signals")]
  * @param {boolean} [options.ownAuthorities] it names the authorities of every TLS connection itself (core/ground/tls/authorities.ts): node's are not loaded
+ * @param {string} [options.calls] the script runs nothing by itself: this export of it is the program
  * @param {boolean} [options.keeps] makes the caches: at the end, and whenever SIGUSR2 comes
  * @param {readonly string[]} [options.exports] it is no program but a module with these names, which stand in its text so that `import` finds them
  */
-export function launcherText(name, { parts = [], signals = false, ownAuthorities = false, keeps = false, exports = [] } = {}) {
+export function launcherText(name, { parts = [], signals = false, ownAuthorities = false, calls, keeps = false, exports = [] } = {}) {
   return `${exports.length > 0 ? "" : firstLines(ownAuthorities ? "--use-openssl-ca " : "")}"use strict";
 ${signals ? NOTING : ""}const { readFileSync } = require("node:fs");
 const { dirname, join } = require("node:path");
@@ -65,7 +66,7 @@ function requirePart(id) {
 }
 
 const loaded = load(${JSON.stringify(name)});
-${exports.map((key) => `exports.${key} = loaded.${key};\n`).join("")}`;
+${calls === undefined ? "" : `loaded.${calls}();\n`}${exports.map((key) => `exports.${key} = loaded.${key};\n`).join("")}`;
 }
 
 const NOTING = `const told = (globalThis[Symbol.for("quorum-lab.signals")] = []);

@@ -5,7 +5,7 @@ import { manifest, project } from "./freshness.mjs";
 import { launcherText } from "./launcher.mjs";
 
 /** The script of dist/lib behind the API, and what it exports. */
-export const API = "api";
+const API = "quorum-lab";
 const API_EXPORTS = ["startCluster"];
 
 /** npm makes a command of Windows from the first line, and there is no /bin/sh. */

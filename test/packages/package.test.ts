@@ -35,6 +35,12 @@ describe.skipIf(!isBuilt)(`the npm package${needs}`, () => {
     expect(readFileSync(join(folder, "node_modules/quorum-lab/dist/licences/programs.txt"), "utf8")).toMatch(/jq is copyright[\s\S]*Oniguruma/);
   });
 
+  it("has the commands of the shell's library, which is loaded for them", () => {
+    const line =
+      "mkdir t; cd t; printf 'n\\n1\\n2\\n' > d.csv; tree | sed -n 2p; rg -l 2 .; xan count d.csv; yq -p csv '.[1].n' d.csv; echo '<li><b>a' | html-to-markdown";
+    expect(npm("npx", ["quorum-lab", "sh", "--members", "1", "-c", line], folder, home)).toBe("`-- d.csv\nd.csv\n2\n2\n-   **a**\n");
+  });
+
   it.each(["etcd", "etcdctl", "etcdutl"])("brings %s to whoever asks", (name) => {
     const words = name === "etcd" ? ["--version"] : ["version"];
     expect(npm("npx", ["-p", "quorum-lab", name, ...words], folder, home)).toMatch(/version: 3\.7\./i);

@@ -1,122 +1,154 @@
 /**
- * A host's file tree as the shell library sees it: the real folder, with the small programs under /usr/bin (they are no
- * files anywhere) and a /dev of its own laid over it.
+ * A host's files as its shell lists them: the real folder, and laid over it the small programs under /usr/bin (they are no files anywhere),
+ * a /dev of its own, and the folders that lead to a container's mounts.
  */
-import { type FsStat, type IFileSystem, InMemoryFs, MountableFs, ReadWriteFs } from "just-bash";
 import { randomBytes } from "node:crypto";
-import { join, posix, sep } from "node:path";
+import { join, posix } from "node:path";
 import { shownName, storedName } from "../../ground/platform/node/file-names.ts";
+import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, rmSync, type Stats, statSync } from "../../ground/platform/rights/fs.ts";
 import type { HostFiles } from "./world.ts";
-import {
-  accessSync,
-  appendFileSync,
-  constants,
-  existsSync,
-  lstatSync,
-  readdirSync,
-  readlinkSync,
-  rmSync,
-  type Stats,
-  statSync,
-} from "../../ground/platform/rights/fs.ts";
 
-/** A snapshot of a big lab passes through `md5sum` and `cp`; more does not fit into one string. */
-const FILE_BYTES_MAX = 400 * 1024 * 1024;
-
-/** Where the programs are that are not files of the tree. */
-const PROGRAM_FOLDERS = ["/usr/bin", "/bin"];
-
-function folderOf(names: readonly string[]): IFileSystem {
-  return new InMemoryFs(Object.fromEntries(names.map((name) => [`/${name}`, { content: `#!lab ${name}\n`, mode: 0o755 }])));
+export interface FileInfo {
+  readonly isFile: boolean;
+  readonly isDirectory: boolean;
+  readonly isSymbolicLink: boolean;
+  readonly mode: number;
+  readonly size: number;
+  readonly mtime: Date;
+  /** of real files only */
+  readonly dev?: number;
+  readonly ino?: number;
 }
 
-/** A folder of the machine, with all that can be done to files. The library knows of no rights, and would make the folders that a new file's path lacks. */
-class RealFolder extends ReadWriteFs {
-  constructor(
-    private readonly folder: string,
-    private readonly files: HostFiles,
-    private readonly mountPoint = "",
-  ) {
-    super({ root: folder, maxFileReadSize: FILE_BYTES_MAX, maxCopyOnWriteSize: 0, allowSymlinks: true });
-  }
-  /** As the link was made: the library would tell the way from its folder. */
-  override async readlink(path: string): Promise<string> {
-    const target = readlinkSync(this.own(path));
-    return target.startsWith("/") ? this.files.shown(target) : target;
-  }
-  override async exists(path: string): Promise<boolean> {
-    try {
-      return existsSync(this.real(path));
-    } catch {
-      return false; // links that go in circles
-    }
-  }
-  override async stat(path: string): Promise<FsStat> {
-    return described(statSync(this.real(path)));
-  }
-  override async lstat(path: string): Promise<FsStat> {
-    return described(lstatSync(this.own(path)));
-  }
-  override async readdir(path: string): Promise<string[]> {
-    return readdirSync(this.real(path)).map(shownName).sort();
-  }
-  override async readFileBuffer(path: string): Promise<Uint8Array> {
-    accessSync(this.real(path), constants.R_OK);
-    return super.readFileBuffer(this.stored(path));
-  }
-  override async rm(path: string, options?: Parameters<ReadWriteFs["rm"]>[1]): Promise<void> {
-    rmSync(this.own(path), options);
-  }
-  override async writeFile(...args: Parameters<ReadWriteFs["writeFile"]>): Promise<void> {
-    appendFileSync(this.real(args[0]), "");
-    return super.writeFile(this.stored(args[0]), args[1], args[2]);
-  }
-  override async appendFile(...args: Parameters<ReadWriteFs["appendFile"]>): Promise<void> {
-    appendFileSync(this.real(args[0]), "");
-    return super.appendFile(this.stored(args[0]), args[1], args[2]);
-  }
-  private real(path: string): string {
-    return this.files.real(this.mountPoint + path);
-  }
-  private own(path: string): string {
-    return join(this.real(posix.dirname(path)), storedName(posix.basename(path)));
-  }
-  /** For the library, which does not know how links and names are stored on Windows. */
-  private stored(path: string): string {
-    const real = this.real(path);
-    return real.startsWith(this.folder + sep) ? real.slice(this.folder.length).replaceAll(sep, "/") : path;
-  }
-}
-
-function described(stats: Stats): FsStat {
-  const { mode, size, mtime, dev, ino } = stats;
-  return { isFile: stats.isFile(), isDirectory: stats.isDirectory(), isSymbolicLink: stats.isSymbolicLink(), mode, size, mtime, dev, ino };
+/** A file that is nowhere. */
+interface Made {
+  readonly mode: number;
+  readonly size: number;
+  readonly read: () => Uint8Array;
 }
 
 /** Endless files, of which each reader gets a piece that is long enough for what one does with them: `head -c 32 /dev/urandom`. */
 const ENDLESS_BYTES = 1024 * 1024;
 
-class Devices extends InMemoryFs {
-  override async readFileBuffer(path: string): Promise<Uint8Array> {
-    if (path === "/urandom" || path === "/random") return randomBytes(ENDLESS_BYTES);
-    return path === "/zero" ? new Uint8Array(ENDLESS_BYTES) : super.readFileBuffer(path);
-  }
-  override async readFileBytes(path: string): ReturnType<InMemoryFs["readFileBytes"]> {
-    return Buffer.from(await this.readFileBuffer(path)).toString("latin1") as unknown as Awaited<ReturnType<InMemoryFs["readFileBytes"]>>;
-  }
+const device = (read: () => Uint8Array): Made => ({ mode: 0o644, size: 0, read });
+
+const DEVICES: ReadonlyMap<string, Made> = new Map([
+  ...["null", "tty", "stdin", "stdout", "stderr"].map((name) => [name, device(() => new Uint8Array())] as const),
+  ...["random", "urandom"].map((name) => [name, device(() => randomBytes(ENDLESS_BYTES))] as const),
+  ["zero", device(() => new Uint8Array(ENDLESS_BYTES))],
+]);
+
+function program(name: string): Made {
+  const text = `#!lab ${name}\n`;
+  return { mode: 0o755, size: text.length, read: () => Buffer.from(text) };
 }
 
-export function hostFileSystem(files: HostFiles, programNames: readonly string[]): IFileSystem {
-  const programs = folderOf(programNames);
-  const devices = new Devices({ "/null": "", "/zero": "", "/urandom": "", "/random": "", "/tty": "", "/stdin": "", "/stdout": "", "/stderr": "" });
-  return new MountableFs({
-    base: new RealFolder(files.root, files),
-    mounts: [
-      ...(files.mounts ?? [])
-        .filter((one) => statSync(one.real, { throwIfNoEntry: false })?.isDirectory())
-        .map((one) => ({ mountPoint: one.path, filesystem: new RealFolder(one.real, files, one.path) })),
-      ...PROGRAM_FOLDERS.map((mountPoint) => ({ mountPoint, filesystem: programs })),
-      { mountPoint: "/dev", filesystem: devices },
-    ],
-  });
+export const fileRefusal = (code: string, path: string): Error => Object.assign(new Error(`${code}: ${path}`), { code });
+
+function described(stats: Stats): FileInfo {
+  const { mode, size, mtime, dev, ino } = stats;
+  return { isFile: stats.isFile(), isDirectory: stats.isDirectory(), isSymbolicLink: stats.isSymbolicLink(), mode, size, mtime, dev, ino };
+}
+
+const whole = (path: string): string => posix.resolve("/", path);
+
+export class HostFileSystem {
+  /** by folder, which hides the real one */
+  private readonly laidOver: ReadonlyMap<string, ReadonlyMap<string, Made>>;
+  private readonly mountPoints: readonly string[];
+  private readonly madeAt = new Date();
+
+  constructor(
+    readonly files: HostFiles,
+    programNames: readonly string[],
+  ) {
+    const programs = new Map(programNames.map((name) => [name, program(name)]));
+    this.laidOver = new Map([
+      ["/usr/bin", programs],
+      ["/bin", programs],
+      ["/dev", DEVICES],
+    ]);
+    const mounted = (files.mounts ?? []).filter((one) => statSync(one.real, { throwIfNoEntry: false })?.isDirectory());
+    this.mountPoints = [...this.laidOver.keys(), ...mounted.map(({ path }) => whole(path))];
+  }
+
+  resolvePath(base: string, path: string): string {
+    return posix.resolve("/", base, path);
+  }
+
+  async exists(path: string): Promise<boolean> {
+    try {
+      return this.madeOf(whole(path)) !== undefined || this.waysFrom(whole(path)).length > 0 || existsSync(this.files.real(whole(path)));
+    } catch {
+      return false; // links that go in circles, too
+    }
+  }
+
+  async stat(path: string): Promise<FileInfo> {
+    return this.look(whole(path), true);
+  }
+
+  async lstat(path: string): Promise<FileInfo> {
+    return this.look(whole(path), false);
+  }
+
+  async readdir(path: string): Promise<string[]> {
+    const folder = whole(path);
+    const made = this.madeOf(folder);
+    if (made === "folder") return [...this.laidOver.get(folder)!.keys()].sort();
+    if (made !== undefined) throw fileRefusal("ENOTDIR", path);
+    const [ways, real] = [this.waysFrom(folder), this.files.real(folder)];
+    return [...new Set([...ways, ...(ways.length > 0 && !existsSync(real) ? [] : readdirSync(real).map(shownName))])].sort();
+  }
+
+  /** As the link was made. */
+  async readlink(path: string): Promise<string> {
+    if (this.madeOf(whole(path)) !== undefined) throw fileRefusal("EINVAL", path);
+    const target = readlinkSync(this.itself(whole(path)));
+    return target.startsWith("/") ? this.files.shown(target) : target;
+  }
+
+  async readFileBuffer(path: string): Promise<Uint8Array> {
+    const made = this.madeOf(whole(path));
+    if (made === "folder") throw fileRefusal("EISDIR", path);
+    return made?.read() ?? readFileSync(this.files.real(whole(path)));
+  }
+
+  async rm(path: string, options?: { readonly recursive?: boolean; readonly force?: boolean }): Promise<void> {
+    const gone = whole(path);
+    if (this.mountPoints.includes(gone) || this.waysFrom(gone).length > 0) throw fileRefusal("EBUSY", path);
+    if (this.madeOf(gone) !== undefined) throw fileRefusal("EROFS", path);
+    rmSync(this.itself(gone), options);
+  }
+
+  /** @returns undefined where nothing is laid over it @throws where something is, and has no such file */
+  private madeOf(path: string): Made | "folder" | undefined {
+    for (const [folder, names] of this.laidOver) {
+      if (path === folder) return "folder";
+      if (!path.startsWith(`${folder}/`)) continue;
+      const made = names.get(path.slice(folder.length + 1));
+      if (made === undefined) throw fileRefusal("ENOENT", path);
+      return made;
+    }
+    return undefined;
+  }
+
+  /** The names in a folder that lead to mount points. */
+  private waysFrom(folder: string): string[] {
+    const start = folder === "/" ? folder : `${folder}/`;
+    return this.mountPoints.filter((point) => point.startsWith(start)).map((point) => point.slice(start.length).split("/")[0]!);
+  }
+
+  private look(path: string, follows: boolean): FileInfo {
+    const made = this.madeOf(path);
+    if (made === undefined && (this.waysFrom(path).length === 0 || existsSync(this.files.real(path))))
+      return described(follows || this.mountPoints.includes(path) ? statSync(this.files.real(path)) : lstatSync(this.itself(path)));
+    const { mode = 0o755, size = 0 } = typeof made === "object" ? made : {};
+    return { isFile: typeof made === "object", isDirectory: typeof made !== "object", isSymbolicLink: false, mode, size, mtime: this.madeAt };
+  }
+
+  /** The real path, with a link at its end not followed. */
+  private itself(path: string): string {
+    return join(this.files.real(posix.dirname(path)), storedName(posix.basename(path)));
+  }
 }

@@ -3,11 +3,10 @@
  * Terminal and script runner both feed it whole commands.
  */
 import { once } from "node:events";
-import type { IFileSystem } from "just-bash";
 import type { Program } from "../../programs/program.ts";
 import { ownCommands } from "./commands/index.ts";
 import type { ShellCommand, ShellControl } from "./commands/command.ts";
-import { hostFileSystem } from "./host-file-system.ts";
+import { HostFileSystem } from "./host-file-system.ts";
 import { Processes } from "./language/processes.ts";
 import { BUILT_IN } from "./language/programs.ts";
 import { quote } from "./language/quote.ts";
@@ -72,7 +71,7 @@ export class ShellSession {
   get state(): Shell | undefined {
     return this.frames.at(-1)?.shell.state;
   }
-  get fileSystem(): IFileSystem {
+  get fileSystem(): HostFileSystem {
     return fileSystemOf(this.host, this.options.world);
   }
 
@@ -167,12 +166,12 @@ export class ShellSession {
   }
 }
 
-const fileSystems = new WeakMap<ShellHost, IFileSystem>();
+const fileSystems = new WeakMap<ShellHost, HostFileSystem>();
 
-function fileSystemOf(host: ShellHost, world: ShellWorld): IFileSystem {
+function fileSystemOf(host: ShellHost, world: ShellWorld): HostFileSystem {
   let fs = fileSystems.get(host);
   if (fs === undefined) {
-    fs = hostFileSystem(host.files, [...new Set([...libraryNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"])]);
+    fs = new HostFileSystem(host.files, [...new Set([...libraryNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"])]);
     fileSystems.set(host, fs);
   }
   return fs;

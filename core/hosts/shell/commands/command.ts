@@ -1,10 +1,10 @@
 /** A command of the shell that is ours: a program with sight of the shell it runs in. Files of this folder make them. */
-import type { IFileSystem } from "just-bash";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Processes } from "../language/processes.ts";
 import type { ShellHost, ShellWorld } from "../world.ts";
 import type { ShellTerminal } from "../terminal.ts";
 import type { User } from "../../../ground/platform/rights/user.ts";
+import type { HostFileSystem } from "../host-file-system.ts";
 
 /** What a command may do to the shell that runs it. */
 export interface ShellControl {
@@ -12,7 +12,7 @@ export interface ShellControl {
   readonly host: ShellHost;
   readonly terminal: ShellTerminal;
   /** the host's files with what is laid over them, such as /usr/bin */
-  readonly fileSystem: IFileSystem;
+  readonly fileSystem: HostFileSystem;
   readonly interactive: boolean;
   /** commands typed before, oldest first */
   history(): readonly string[];

@@ -1,12 +1,12 @@
 /** stat as GNU's: what a file is, whole or by a format (`stat -c '%a %U %n' FILE`), which scripts ask modes and times by. */
 import type { Stats } from "node:fs";
-import type { FsStat } from "just-bash";
 import type { Commands } from "./command.ts";
 import { diskOf } from "./df.ts";
 import { modeText } from "./ls/long.ts";
 import { ownStat, statOf, whyAbsent } from "./own-path.ts";
 import { type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
+import type { FileInfo } from "../host-file-system.ts";
 
 /** "%Ln" is ours: the name and where it leads, without quotes. */
 const WHOLE = `  File: %Ln
@@ -28,9 +28,9 @@ Inodes: Total: %-10c Free: %d
 const DISK_TERSE = "%n %i %l %t %s %S %b %f %a %c %d\n";
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", "\\": "\\", '"': '"', "0": "\0" };
 
-type Looked = FsStat & Pick<Stats, "ino" | "nlink" | "dev" | "blocks" | "atimeMs" | "ctimeMs" | "birthtimeMs"> & Record<"u" | "g" | "U" | "G", string>;
+type Looked = FileInfo & Pick<Stats, "ino" | "nlink" | "dev" | "blocks" | "atimeMs" | "ctimeMs" | "birthtimeMs"> & Record<"u" | "g" | "U" | "G", string>;
 
-function look({ io, accounts }: Tool, path: string, known: FsStat, follow: boolean): Looked {
+function look({ io, accounts }: Tool, path: string, known: FileInfo, follow: boolean): Looked {
   const real = (follow ? statOf : ownStat)(io, path);
   const time = known.mtime.getTime();
   // what is laid over the host's files has no inode

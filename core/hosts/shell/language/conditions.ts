@@ -1,13 +1,13 @@
 /** What can be asked of files, texts and numbers: the operators of `[[ ]]` and of `test`. */
 import { mayRun } from "../may-run.ts";
 import { storedName } from "../../../ground/platform/node/file-names.ts";
-import type { IFileSystem } from "just-bash";
 import type { HostFiles } from "../world.ts";
 import { ShellError } from "./jumps.ts";
 import { sumOf, valueOf } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
 import { constants, accessSync, lstatSync, statSync, type Stats } from "../../../ground/platform/rights/fs.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
+import type { HostFileSystem } from "../host-file-system.ts";
 
 const KINDS: Readonly<Record<string, (info: Stats) => boolean>> = {
   "-f": (info) => info.isFile(),
@@ -53,7 +53,7 @@ export class Conditions {
     private readonly shell: Shell,
     private readonly files: HostFiles,
     /** with the programs that are no files anywhere */
-    private readonly all: IFileSystem,
+    private readonly all: HostFileSystem,
   ) {}
 
   async unary(operator: string, operand: string): Promise<boolean> {

@@ -7,7 +7,6 @@
  * - What leaves a command early (`break`, `return`, `exit`, a signal) is thrown and caught where it leads to: see jumps.ts.
  * - traps.ts is where signals, `set -e` and `trap ERR` are heeded.
  */
-import type { IFileSystem } from "just-bash";
 import { type Command, type CommandNode, type Redirection, type Statement, type Word } from "unbash";
 import type { Program } from "../../../programs/program.ts";
 import { Jobs } from "../jobs.ts";
@@ -32,11 +31,12 @@ import { turn, trap } from "./traps.ts";
 import { runText } from "./texts.ts";
 import { exitCodeOf } from "./signals.ts";
 import { inForeground } from "./foreground.ts";
+import type { HostFileSystem } from "../host-file-system.ts";
 
 /** What all shells of one user on a host have in common. */
 export interface ShellPlace {
   readonly host: ShellHost;
-  readonly files: IFileSystem;
+  readonly files: HostFileSystem;
   readonly programs: ReadonlyMap<string, Program>;
   readonly processes: Processes;
   /** `bash` typed or called */

@@ -1,5 +1,4 @@
 /** Words worked out: braces, ~, parameters, commands, sums, then fields and names of files, in the order of bash. */
-import type { IFileSystem } from "just-bash";
 import type { HereDocBody, ParameterExpansionPart, ProcessSubstitutionPart, Script, Word, WordPart } from "unbash";
 import { spreadBraces } from "./braces.ts";
 import { Fields, type Kind } from "./fields.ts";
@@ -11,6 +10,7 @@ import { keysOf, type Variable } from "./variables.ts";
 import { declaredValue } from "./quote.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf, wordOf } from "./syntax.ts";
+import type { HostFileSystem } from "../host-file-system.ts";
 
 /** What the evaluator does for words. */
 export interface Substitutions {
@@ -28,7 +28,7 @@ const HOMES: Readonly<Record<string, string>> = { root: "/root" };
 export class Expander {
   constructor(
     private readonly shell: Shell,
-    private readonly files: IFileSystem,
+    private readonly files: HostFileSystem,
     private readonly commands: Substitutions,
   ) {}
 

@@ -1,6 +1,6 @@
 /** Patterns for names of files. */
-import type { IFileSystem } from "just-bash";
 import { isPattern, matches, unquoted } from "./patterns.ts";
+import type { HostFileSystem } from "../host-file-system.ts";
 
 export interface GlobOptions {
   /** `*` finds names that begin with a dot */
@@ -13,7 +13,7 @@ export interface GlobOptions {
 const byText = (left: string, right: string): number => (left < right ? -1 : left > right ? 1 : 0);
 
 /** The files that `pattern` finds, in order; none: it is left as it stands, or whatever the shell's options say. */
-export async function filesOf(pattern: string, cwd: string, fs: IFileSystem, options: GlobOptions): Promise<string[]> {
+export async function filesOf(pattern: string, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
   const [, root = "", rest = ""] = /^(\/*)([\s\S]*)$/.exec(pattern)!;
   const parts = rest.split(/\/+/);
   let found = [root];
@@ -27,7 +27,7 @@ export async function filesOf(pattern: string, cwd: string, fs: IFileSystem, opt
   return found.sort(byText);
 }
 
-async function step(before: string, part: string, last: boolean, cwd: string, fs: IFileSystem, options: GlobOptions): Promise<string[]> {
+async function step(before: string, part: string, last: boolean, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
   const place = fs.resolvePath(cwd, before === "" ? "." : before);
   if (part === "") return (await isFolder(fs, place)) ? [before] : [];
   const whole = (name: string): string => `${before}${name}${last ? "" : "/"}`;
@@ -50,7 +50,7 @@ async function step(before: string, part: string, last: boolean, cwd: string, fs
   return fitting.filter((_, at) => folders[at]).map(whole);
 }
 
-async function foldersBelow(before: string, cwd: string, fs: IFileSystem, options: GlobOptions): Promise<string[]> {
+async function foldersBelow(before: string, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
   const place = fs.resolvePath(cwd, before === "" ? "." : before);
   const names = (await fs.readdir(place).catch((): string[] => [])).filter((name) => options.dots || !name.startsWith("."));
   const found = [before];
@@ -61,7 +61,7 @@ async function foldersBelow(before: string, cwd: string, fs: IFileSystem, option
   return found;
 }
 
-async function isFolder(fs: IFileSystem, path: string): Promise<boolean> {
+async function isFolder(fs: HostFileSystem, path: string): Promise<boolean> {
   const info = await fs.stat(path).catch(() => undefined);
   return info?.isDirectory === true;
 }

@@ -3,8 +3,10 @@
  * here they become programs as all others are, with streams.
  */
 import { buffer } from "node:stream/consumers";
-import { Bash, type IFileSystem } from "just-bash";
+import type { Bash } from "just-bash";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
+import type { HostFileSystem } from "../host-file-system.ts";
+import { forLibrary } from "./file-system.ts";
 
 const NAMES = ["html-to-markdown", "rg", "tree", "xan", "yq"] as const;
 
@@ -17,20 +19,29 @@ const LIMITS = {
 
 const PIECE_BYTES = 64 * 1024;
 
-const libraries = new WeakMap<IFileSystem, Bash>();
+const libraries = new WeakMap<HostFileSystem, Bash>();
 
-function libraryOf(files: IFileSystem): Bash {
+/** It is large, and most sessions never need it. */
+async function libraryOf(files: HostFileSystem): Promise<Bash> {
+  const { Bash } = await import("just-bash");
   let library = libraries.get(files);
   if (library === undefined) {
-    library = new Bash({ fs: files, cwd: "/", executionLimits: LIMITS, processInfo: { pid: 1000, ppid: 1, uid: 0, gid: 0 }, defenseInDepth: false });
+    library = new Bash({
+      fs: forLibrary(files),
+      cwd: "/",
+      executionLimits: LIMITS,
+      processInfo: { pid: 1000, ppid: 1, uid: 0, gid: 0 },
+      defenseInDepth: false,
+    });
     libraries.set(files, library);
   }
   return library;
 }
 
 /** One call. @param stdin bytes, as latin1 */
-async function call(name: string, written: readonly string[], stdin: string, io: ProgramIo, files: IFileSystem): Promise<number> {
-  const result = await libraryOf(files).exec(name, {
+async function call(name: string, written: readonly string[], stdin: string, io: ProgramIo, files: HostFileSystem): Promise<number> {
+  const library = await libraryOf(files);
+  const result = await library.exec(name, {
     args: [...written],
     stdin,
     stdinKind: "bytes",
@@ -58,7 +69,7 @@ function readsInput(name: string, args: readonly string[]): boolean {
   return args.includes("-") || args.filter((arg, at) => !arg.startsWith("-") && !(name === "yq" && VALUED.test(args[at - 1] ?? ""))).length <= 1;
 }
 
-function programOf(name: string, files: IFileSystem): Program {
+function programOf(name: string, files: HostFileSystem): Program {
   return async (io) => {
     let input: Promise<Buffer> | undefined;
     const read = async (file: string): Promise<Buffer> =>
@@ -73,6 +84,6 @@ function programOf(name: string, files: IFileSystem): Program {
 
 export const libraryNames: readonly string[] = NAMES;
 
-export function libraryPrograms(files: IFileSystem): ReadonlyMap<string, Program> {
+export function libraryPrograms(files: HostFileSystem): ReadonlyMap<string, Program> {
   return new Map(NAMES.map((name) => [name, programOf(name, files)]));
 }

@@ -1,8 +1,8 @@
 /** find's expression: tests and actions, joined by `-o`, `!` and brackets, as GNU's findutils read them. */
-import type { FsStat } from "just-bash";
 import { timeOf } from "../date.ts";
 import { expressionOf, type Found, kindOf, modeOf, nameOf, patternOf } from "./file.ts";
 import type { Accounts, Database } from "../../accounts.ts";
+import type { FileInfo } from "../../host-file-system.ts";
 
 /** What a test does beside answering. */
 export interface Actions {
@@ -24,7 +24,7 @@ export interface Actions {
   /** ms since the epoch. @returns undefined when there is no such file */
   changedAt(file: string): number | undefined;
   /** what a link leads to; a file itself. @returns undefined when there is nothing */
-  behind(file: Found): Promise<FsStat | undefined>;
+  behind(file: Found): Promise<FileInfo | undefined>;
   /** where a link leads, "" for what is none */
   target(file: Found): Promise<string>;
   /** how often the file stands in folders, and its number on the disk */

@@ -1,6 +1,6 @@
 /** What find asks of one file, and how its names and modes are matched. */
-import type { FsStat } from "just-bash";
 import { modeText } from "../ls/long.ts";
+import type { FileInfo } from "../../host-file-system.ts";
 
 export interface Found {
   /** as find prints it */
@@ -8,7 +8,7 @@ export interface Found {
   /** the starting point it was found below */
   readonly start: string;
   readonly depth: number;
-  readonly info: FsStat;
+  readonly info: FileInfo;
   /** as the shell's file system knows it */
   readonly whole: string;
 }
@@ -19,7 +19,7 @@ export const nameOf = ({ path }: Found): string =>
     .split("/")
     .at(-1) || path;
 
-export function kindOf({ isDirectory, isSymbolicLink }: FsStat): string {
+export function kindOf({ isDirectory, isSymbolicLink }: FileInfo): string {
   return isSymbolicLink ? "l" : isDirectory ? "d" : "f";
 }
 

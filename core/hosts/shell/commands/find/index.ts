@@ -1,5 +1,4 @@
 /** find: files by name, age, size and kind, and what is to be done with them; clean-ups of old backups are made of it. */
-import type { FsStat } from "just-bash";
 import { quote } from "../../language/quote.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { ownStat, statOf, whyAbsent } from "../own-path.ts";
@@ -9,6 +8,7 @@ import { type Found, listed } from "./file.ts";
 import { formatted } from "./format.ts";
 import { Accounts } from "../../accounts.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
+import type { FileInfo } from "../../host-file-system.ts";
 
 /** Most arguments of one command of `-exec ... +`. */
 const GATHERED_MAX = 5000;
@@ -21,7 +21,8 @@ const find: ShellCommand = async (io, shell) => {
   const first = words.findIndex((word) => /^-./.test(word) || word === "(" || word === "!");
   const starts = words.splice(0, first < 0 ? words.length : first);
   // a link that leads nowhere is told as itself
-  const look = (whole: string): Promise<FsStat | undefined> => (follow ? fs.stat(whole).catch(() => fs.lstat(whole)) : fs.lstat(whole)).catch(() => undefined);
+  const look = (whole: string): Promise<FileInfo | undefined> =>
+    (follow ? fs.stat(whole).catch(() => fs.lstat(whole)) : fs.lstat(whole)).catch(() => undefined);
   let code = 0;
   let [pruned, ended] = [false, false];
   const complain = (text: string): void => {

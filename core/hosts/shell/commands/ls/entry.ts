@@ -1,15 +1,15 @@
 /** What ls knows of a file, and in which order it lists them. */
 import type { Stats } from "node:fs";
-import type { FsStat } from "just-bash";
 import { type Tool } from "../tool.ts";
 import { ownStat, statOf } from "../own-path.ts";
 import { compareVersions } from "../version-order.ts";
+import type { FileInfo } from "../../host-file-system.ts";
 
 export interface Entry {
   /** as it is listed */
   readonly name: string;
   readonly path: string;
-  readonly info: FsStat;
+  readonly info: FileInfo;
   /** of the disk; absent for programs and devices, which are no files there */
   readonly stats: Stats | undefined;
   /** where it leads, for a link that is shown itself */

@@ -1,16 +1,16 @@
 /** `ls -l`: modes, links, owners, sizes and times in columns. */
-import type { FsStat } from "just-bash";
 import { formatted as dateText } from "../../../../programs/dates/format.ts";
 import { letters } from "../modes.ts";
 import { bytesOf, shortSize } from "../sizes.ts";
 import type { Tool } from "../tool.ts";
 import { type Entry, timeOf } from "./entry.ts";
 import type { Database } from "../../accounts.ts";
+import type { FileInfo } from "../../host-file-system.ts";
 
 const HALF_YEAR_MS = 182 * 86_400_000;
 const STYLES: Readonly<Record<string, string>> = { "full-iso": "%Y-%m-%d %H:%M:%S.%N %z", "long-iso": "%Y-%m-%d %H:%M" };
 
-export function modeText(info: FsStat): string {
+export function modeText(info: FileInfo): string {
   return (info.isDirectory ? "d" : info.isSymbolicLink ? "l" : "-") + letters(info.isSymbolicLink ? 0o777 : info.mode);
 }
 
