@@ -7,9 +7,6 @@ import { lazyModules } from "./lazy-modules.mjs";
 /** What `overrides` keeps from being installed. Those commands of just-bash that would use it are on no host. */
 const alias = Object.fromEntries(Object.keys(manifest.overrides["just-bash"]).map((name) => [name, join(project, "tools/nothing.cjs")]));
 
-// esbuild is a Go program that lives for seconds: with fewer collections it takes a quarter less
-process.env.GOGC ??= "400";
-
 export const common = { alias, bundle: true, platform: "node", target: "node20", minifySyntax: true, legalComments: "none", logLevel: "warning" };
 
 /**

@@ -2,8 +2,10 @@
  * npm's `prepare`. For `npm pack` and an install from git it builds what the package holds. For a working copy's own `npm ci` it builds nothing, and
  * installs what only tests and installers need: npm fetches all of the project's own list before it builds from git, and this is five sixths of all.
  */
-import { execFile, execFileSync } from "node:child_process";
+import { execFile, execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from "node:fs";
+import { constants, setPriority } from "node:os";
 import { join, relative } from "node:path";
 import { promisify } from "node:util";
 import { isFresh, manifest, project } from "./freshness.mjs";
@@ -20,6 +22,13 @@ const setsUpWorkingCopy = ["ci", "install"].includes(env.npm_command) && !isGlob
 
 /** Standard output is npm's: scripts read the name of the packed file from it. */
 const node = (...args) => execFileSync(process.execPath, args, { cwd: project, stdio: ["ignore", 2, 2] });
+
+async function build(part, priority) {
+  const child = spawn(process.execPath, ["tools/build.mjs", "--only", part, "--without-caches", "--without-maps"], { cwd: project, stdio: ["ignore", 2, 2] });
+  if (priority !== undefined) setPriority(child.pid, priority);
+  const [code] = await once(child, "exit");
+  if (code !== 0) throw new Error(`the build of ${part} has failed`);
+}
 
 /** The options of the npm that called are in the environment: these take back what does not fit. */
 const cleanInstall = (folder) => [env.npm_execpath, "ci", "--ignore-scripts", "--include=dev", "--no-global", "--no-dry-run", "--prefix", folder];
@@ -40,5 +49,6 @@ if (setsUpWorkingCopy) await Promise.all(APART.map((folder) => promisify(execFil
 else if (!isFresh()) {
   if (isGlobal && project.includes("git-clone")) unlinkClone();
   if (!existsSync(join(project, "node_modules/esbuild"))) node(...cleanInstall(project));
-  node("tools/build.mjs", "--only", "bin,window", "--without-caches", "--without-maps");
+  // the window takes longest, and only one core: the programs get what it leaves
+  await Promise.all([build("window"), build("bin", constants.priority.PRIORITY_LOW)]);
 }
