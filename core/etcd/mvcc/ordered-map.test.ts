@@ -75,6 +75,25 @@ describe("ordered map", () => {
     fc.assert(fc.property(fc.nat(), check), { numRuns: 3 });
   });
 
+  it("counts and walks right while branches split and join", () => {
+    const nameOf = (number: number): string => `/registry/pods/team-${number % 7}/${(Math.imul(number, 0x9e_37_79_b1) >>> 0).toString(36)}`;
+    const names = Array.from({ length: 50_000 }, (_, number) => nameOf(number));
+    const map = new OrderedMap<number>();
+    const model = new Map<string, number>();
+    for (const stays of [(name: string) => !/team-[1-4]/.test(name), (_: string, at: number) => at % 50 === 0, () => false]) {
+      for (const [at, name] of names.entries()) model.set(name, map.add(name, at));
+      for (const [at, name] of names.entries()) if (!stays(name, at) && map.delete(name) !== model.delete(name)) throw new Error(`deleting ${name}`);
+      const sorted = [...model.keys()].sort();
+      expect(scan(map, "", undefined).join()).toBe(sorted.map((name) => [name, model.get(name)]).join());
+      expect(names.filter((name, at) => map.get(name) !== (stays(name, at) ? at : undefined))).toEqual([]);
+      for (const [at, low] of names.slice(0, 30).entries()) {
+        const high = names[at + 3]!;
+        const { length } = sorted.filter((name) => name >= low && name < high);
+        expect([map.countRange(low, high), scan(map, low, high).length, map.size]).toEqual([length, length, model.size]);
+      }
+    }
+  });
+
   it.each(["ascending", "descending", "scattered"])("keeps thousands of keys, put in %s and taken out", (order) => {
     const names = Array.from({ length: 5000 }, (_, index) => String(order === "scattered" ? (index * 2003) % 5000 : index).padStart(5, "0"));
     if (order === "descending") names.reverse();

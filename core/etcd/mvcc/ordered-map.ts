@@ -1,110 +1,73 @@
-/**
- * A map ordered by keys of one char a byte, for point lookups, range walks and counting: a list of sorted leaves, and the fences between
- * them. Two binary searches reach a key; counting a range only adds the sizes of the leaves in it. One level is enough for millions of keys.
- */
+/** A map ordered by keys of one char a byte, for point lookups, range walks and counting: a B+ tree whose nodes know how many keys they hold. */
+import { KeyRun } from "./key-run.ts";
 
-const LEAF_MAX = 128;
-const LEAF_MIN = 32;
-/** As many as a number holds exactly. */
-const HEAD_BYTES = 6;
+const NODE_MAX = 128;
+const NODE_MIN = 32;
 
-/** Keys between two fences. They lie all over the heap, so a search compares their heads, which lie side by side. */
-class Leaf<V> {
-  /** bytes with which every key between the fences begins */
-  private shared = 0;
-  /** of each key the bytes behind those, as a number */
-  private heads: number[] = [];
+/** A leaf has keys and their values. A branch has its children by their low fences, of which the first is its own. */
+class Node<V> extends KeyRun<V | Node<V>> {
+  /** keys in all of its leaves */
+  size = 0;
 
   constructor(
-    readonly keys: string[],
-    readonly values: V[],
-  ) {}
-
-  /** @param high undefined: it is the last leaf */
-  fence(low: string, high: string | undefined): void {
-    this.shared = 0;
-    while (this.shared < low.length && low[this.shared] === high?.[this.shared]) this.shared++;
-    this.heads = this.keys.map((key) => this.headOf(key));
+    readonly isLeaf: boolean,
+    low: string,
+    high: string | undefined,
+  ) {
+    super(low, high);
   }
 
-  /** @param key between the fences @returns where it stands, or the complement (~) of where it would go */
-  search(key: string): number {
-    const { heads, keys } = this;
-    const head = this.headOf(key);
-    let low = 0;
-    let high = heads.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      const other = heads[middle]!;
-      if (other === head && keys[middle] === key) return middle;
-      if (other < head || (other === head && keys[middle]! < key)) low = middle + 1;
-      else high = middle;
-    }
-    return ~low;
+  childAt(at: number): Node<V> {
+    return this.valueAt(at) as Node<V>;
   }
 
-  /** How many of its keys stand before one between the fences. */
-  before(key: string): number {
+  /** Of a leaf, how many keys stand before this one. Of a branch, the child that it belongs to. */
+  placeOf(key: string): number {
     const at = this.search(key);
-    return at < 0 ? ~at : at;
+    if (at >= 0) return at;
+    return this.isLeaf ? ~at : ~at - 1;
   }
 
-  insert(at: number, key: string, value: V): void {
-    this.keys.splice(at, 0, key);
-    this.values.splice(at, 0, value);
-    this.heads.splice(at, 0, this.headOf(key));
-  }
-
-  remove(at: number): void {
-    this.keys.splice(at, 1);
-    this.values.splice(at, 1);
-    this.heads.splice(at, 1);
-  }
-
-  private headOf(key: string): number {
-    let head = 0;
-    for (let at = this.shared; at < this.shared + HEAD_BYTES; at++) head = head * 256 + (at < key.length ? key.charCodeAt(at) : 0);
-    return head;
+  /** How many keys its first entries hold. */
+  sizeBefore(end: number): number {
+    if (this.isLeaf) return end;
+    let size = 0;
+    for (let at = 0; at < end; at++) size += this.childAt(at).size;
+    return size;
   }
 }
 
 export class OrderedMap<V> {
-  private readonly leaves = [new Leaf<V>([], [])];
-  /** the lowest key that each leaf may hold */
-  private readonly fences = [""];
-  private count = 0;
+  private root = new Node<V>(true, "", undefined);
 
   get size(): number {
-    return this.count;
+    return this.root.size;
   }
 
   get(key: string): V | undefined {
-    const leaf = this.leaves[this.leafIndex(key)]!;
-    const at = leaf.search(key);
-    return at < 0 ? undefined : leaf.values[at];
+    let node = this.root;
+    while (!node.isLeaf) node = node.childAt(node.placeOf(key));
+    const at = node.search(key);
+    return at < 0 ? undefined : (node.valueAt(at) as V);
   }
 
   /** Adds a key that is not there, in the search that finds one that is. @returns the value that the key has now */
   add(key: string, value: V): V {
-    const index = this.leafIndex(key);
-    const leaf = this.leaves[index]!;
-    const at = leaf.search(key);
-    if (at >= 0) return leaf.values[at]!;
-    leaf.insert(~at, key, value);
-    this.count++;
-    if (leaf.keys.length > LEAF_MAX) this.split(index, ~at);
-    return value;
+    const { root } = this;
+    const found = add(root, key, value);
+    if (root.length > NODE_MAX) {
+      this.root = new Node<V>(false, "", undefined);
+      this.root.insert(0, "", root);
+      this.root.size = root.size;
+      splitChild(this.root, 0);
+    }
+    return found;
   }
 
   delete(key: string): boolean {
-    const index = this.leafIndex(key);
-    const leaf = this.leaves[index]!;
-    const at = leaf.search(key);
-    if (at < 0) return false;
-    leaf.remove(at);
-    this.count--;
-    if (leaf.keys.length < LEAF_MIN && this.leaves.length > 1) this.merge(Math.max(0, index - 1));
-    return true;
+    const wasThere = remove(this.root, key);
+    if (!this.root.isLeaf && this.root.length === 1) this.root = this.root.childAt(0);
+    return wasThere;
   }
 
   /**
@@ -113,64 +76,79 @@ export class OrderedMap<V> {
    * @param visit returns false to stop. The map must not change meanwhile.
    */
   scan(low: string, high: string | undefined, visit: (value: V, key: string) => boolean): void {
-    if (high !== undefined && high <= low) return;
-    const { leaves, fences } = this;
-    let index = this.leafIndex(low);
-    for (let at = leaves[index]!.before(low); index < leaves.length; index++, at = 0) {
-      const leaf = leaves[index]!;
-      const isLast = high !== undefined && (index + 1 === leaves.length || high < fences[index + 1]!);
-      const { keys, values } = leaf;
-      for (const stop = isLast ? leaf.before(high) : keys.length; at < stop; at++) if (!visit(values[at]!, keys[at]!)) return;
-      if (isLast) return;
-    }
+    if (high === undefined || low < high) scan(this.root, low, high, visit);
   }
 
   /** How many keys stand in low <= key < high. */
   countRange(low: string, high: string | undefined): number {
-    if (high !== undefined && high <= low) return 0;
-    const { leaves } = this;
-    const from = this.leafIndex(low);
-    const to = high === undefined ? leaves.length - 1 : this.leafIndex(high);
-    let count = (high === undefined ? leaves[to]!.keys.length : leaves[to]!.before(high)) - leaves[from]!.before(low);
-    for (let index = from; index < to; index++) count += leaves[index]!.keys.length;
-    return count;
+    return Math.max(0, (high === undefined ? this.size : this.rankOf(high)) - this.rankOf(low));
   }
 
-  /** The leaf where a key stands or would stand. */
-  private leafIndex(key: string): number {
-    const { fences } = this;
-    let low = 1;
-    let high = fences.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (fences[middle]! <= key) low = middle + 1;
-      else high = middle;
+  /** How many keys stand before this one. */
+  private rankOf(key: string): number {
+    for (let [node, rank] = [this.root, 0]; ;) {
+      const at = node.placeOf(key);
+      rank += node.sizeBefore(at);
+      if (node.isLeaf) return rank;
+      node = node.childAt(at);
     }
-    return low - 1;
   }
+}
 
-  private split(index: number, insertedAt: number): void {
-    const { keys, values } = this.leaves[index]!;
-    // appended to the end: leave the leaf nearly full, as more of the same will follow
-    const cut = insertedAt === keys.length - 1 ? keys.length - 8 : keys.length >>> 1;
-    this.fences.splice(index + 1, 0, keys[cut]!);
-    this.leaves.splice(index + 1, 0, new Leaf(keys.splice(cut), values.splice(cut)));
-    this.fence(index);
-    this.fence(index + 1);
+function add<V>(node: Node<V>, key: string, value: V): V {
+  if (node.isLeaf) {
+    const at = node.search(key);
+    if (at >= 0) return node.valueAt(at) as V;
+    node.insert(~at, key, value);
+    node.size++;
+    return value;
   }
+  const at = node.placeOf(key);
+  const child = node.childAt(at);
+  const before = child.size;
+  const found = add(child, key, value);
+  node.size += child.size - before;
+  if (child.length > NODE_MAX) splitChild(node, at);
+  return found;
+}
 
-  /** Makes one of a leaf and the next, where there is room or one is empty. */
-  private merge(index: number): void {
-    const [left, right] = [this.leaves[index]!, this.leaves[index + 1]!];
-    if (left.keys.length > 0 && right.keys.length > 0 && left.keys.length + right.keys.length > LEAF_MAX - LEAF_MIN) return;
-    left.keys.push(...right.keys);
-    left.values.push(...right.values);
-    this.leaves.splice(index + 1, 1);
-    this.fences.splice(index + 1, 1);
-    this.fence(index);
-  }
+function remove<V>(node: Node<V>, key: string): boolean {
+  const at = node.isLeaf ? node.search(key) : node.placeOf(key);
+  if (at < 0) return false;
+  if (node.isLeaf) node.remove(at);
+  else if (!remove(node.childAt(at), key)) return false;
+  else if (node.childAt(at).length < NODE_MIN && node.length > 1) joinChildren(node, Math.max(0, at - 1));
+  node.size--;
+  return true;
+}
 
-  private fence(index: number): void {
-    this.leaves[index]!.fence(this.fences[index]!, this.fences[index + 1]);
+/** @param low undefined, as `high`: that end of the range lies outside of the node @returns false where `visit` has had enough */
+function scan<V>(node: Node<V>, low: string | undefined, high: string | undefined, visit: (value: V, key: string) => boolean): boolean {
+  const first = low === undefined ? 0 : node.placeOf(low);
+  if (node.isLeaf) {
+    for (let at = first, end = high === undefined ? node.length : node.placeOf(high); at < end; at++)
+      if (!visit(node.valueAt(at) as V, node.keyAt(at))) return false;
+    return true;
   }
+  for (let at = first, last = high === undefined ? node.length - 1 : node.placeOf(high); at <= last; at++)
+    if (!scan(node.childAt(at), at === first ? low : undefined, at === last ? high : undefined, visit)) return false;
+  return true;
+}
+
+function splitChild<V>(parent: Node<V>, at: number): void {
+  const left = parent.childAt(at);
+  // appended to: it is left nearly full, as more of the same will follow
+  const right = left.split(left.isAppendedTo ? left.length - 8 : left.length >>> 1, (low, high) => new Node<V>(left.isLeaf, low, high));
+  right.size = right.sizeBefore(right.length);
+  left.size -= right.size;
+  parent.insert(at + 1, right.low, right);
+}
+
+/** Makes one of a child and the next, where there is room or one is empty. */
+function joinChildren<V>(parent: Node<V>, at: number): void {
+  const [left, right] = [parent.childAt(at), parent.childAt(at + 1)];
+  if (left.length > 0 && right.length > 0 && left.length + right.length > NODE_MAX - NODE_MIN) return;
+  left.join(right);
+  left.size += right.size;
+  parent.remove(at + 1);
 }
