@@ -1,6 +1,7 @@
 /** What controllers have made of a namespace, in lines that do not depend on chance: without made-up names, addresses, times and order. */
 import type { KubeClient } from "../../core/kubernetes/client/kube-client.ts";
 import type { KubeObject } from "../../core/kubernetes/schema/index.ts";
+import { conditionOf } from "../../core/kubernetes/server/conditions.ts";
 import { at, listAt, numberAt, textAt } from "../../core/kubernetes/server/kube-object.ts";
 
 const counts = (object: KubeObject, fields: Readonly<Record<string, string>>): string =>
@@ -20,6 +21,8 @@ const DAEMONS = {
 /** Which of these a deployment says last depends on whose write came first. */
 const UNDER_WAY = /NewReplicaSetCreated|FoundNewReplicaSet|ReplicaSetUpdated/;
 
+/** Without what follows of preemption. */
+const whyUnscheduled = (pod: KubeObject): string => /:[^.]*/.exec(textAt(conditionOf(pod, "PodScheduled"), "message"))?.[0] ?? "";
 const appOf = ({ metadata }: KubeObject): string => metadata.labels?.["app"] ?? "";
 const imageAt = (object: KubeObject, spec: string): string => textAt(listAt(object, `${spec}.containers`)[0], "image");
 const addresses = (object: KubeObject, field: string): number => listAt(object, "subsets").flatMap((subset) => listAt(subset, field)).length;
@@ -34,8 +37,13 @@ const KINDS: Readonly<Record<string, (object: KubeObject) => [name: string, stat
   "apis/apps/v1 statefulsets": (one) => [one.metadata.name!, counts(one, UPDATED)],
   "apis/apps/v1 daemonsets": (one) => [one.metadata.name!, counts(one, DAEMONS)],
   "apis/apps/v1 controllerrevisions": (one) => [`#${numberAt(one, "revision", 0)}`, imageAt(one, "data.spec.template.spec")],
-  "api/v1 pods": (one) => [`app=${appOf(one)}`, `${imageAt(one, "spec")} ${textAt(one, "status.phase")}`],
+  "api/v1 pods": (one) => [`app=${appOf(one)}`, `${imageAt(one, "spec")} ${textAt(one, "status.phase")}${whyUnscheduled(one)}`],
   "api/v1 persistentvolumeclaims": (one) => [one.metadata.name!, textAt(one, "status.phase")],
+  "apis/batch/v1 jobs": (one) => [one.metadata.name!, counts(one, { active: "status.active", succeeded: "status.succeeded", failed: "status.failed" })],
+  "apis/discovery.k8s.io/v1 endpointslices": (one) => [
+    one.metadata.labels!["kubernetes.io/service-name"]!,
+    `${listAt(one, "endpoints").filter((endpoint) => at(endpoint, "conditions.ready") === true).length} of ${listAt(one, "endpoints").length} ready`,
+  ],
   "api/v1 resourcequotas": (one) => [one.metadata.name!, `${textAt(one, "status.used.pods")} of ${textAt(one, "status.hard.pods")} pods`],
   "api/v1 endpoints": (one) => [
     one.metadata.name!,

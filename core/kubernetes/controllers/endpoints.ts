@@ -105,7 +105,8 @@ async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Pr
   }
 }
 
-export async function syncEndpoints(cluster: Cluster): Promise<void> {
+/** @param served the uids of endpoints that were seen with a service: they go with it, whoever wrote them */
+export async function syncEndpoints(cluster: Cluster, served: Set<string>): Promise<void> {
   for (const service of cluster.all("services")) {
     const selector = at(service, "spec.selector");
     if (!isMap(selector) || textAt(service, "spec.type") === "ExternalName") continue;
@@ -121,9 +122,11 @@ export async function syncEndpoints(cluster: Cluster): Promise<void> {
     await syncSlice(cluster, found);
   }
   for (const endpoints of cluster.all("endpoints")) {
-    const { name = "", namespace = "" } = endpoints.metadata;
-    const own = endpoints.metadata.managedFields?.some(({ manager }) => manager === NAME) ?? true;
-    if (own && !(namespace === "default" && name === "kubernetes") && cluster.get("services", namespace, name) === undefined)
-      await cluster.remove("", "endpoints", endpoints, NAME);
+    const { name = "", namespace = "", uid = "", managedFields } = endpoints.metadata;
+    if (namespace === "default" && name === "kubernetes") continue;
+    if (cluster.get("services", namespace, name) !== undefined) served.add(uid);
+    else if (served.has(uid) || (managedFields?.some(({ manager }) => manager === NAME) ?? true)) await cluster.remove("", "endpoints", endpoints, NAME);
   }
+  const uids = new Set(cluster.all("endpoints").map(({ metadata }) => metadata.uid));
+  for (const uid of served) if (!uids.has(uid)) served.delete(uid);
 }

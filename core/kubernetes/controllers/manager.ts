@@ -8,6 +8,7 @@ import { syncCronJobs } from "./workloads/cronjobs.ts";
 import { syncDaemonSets } from "./workloads/daemonset.ts";
 import { syncDeployments } from "./workloads/deployment.ts";
 import { syncBudgets } from "./disruption.ts";
+import { mirrorEndpoints } from "./endpoint-mirrors.ts";
 import { syncEndpoints } from "./endpoints.ts";
 import { collect } from "./garbage.ts";
 import { syncJobs } from "./workloads/jobs.ts";
@@ -46,7 +47,7 @@ const AGAIN_MS = 1000;
 /** @param leads nothing is done while it says no */
 export function manage(cluster: Cluster, options: ManagerOptions, leads: () => boolean = () => true): void {
   const { rootCa, signing, podRange, accountKey, isOn } = options;
-  const [claims, leftOut] = [new Map<string, string>(), new Map<string, number>()];
+  const [claims, leftOut, served] = [new Map<string, string>(), new Map<string, number>(), new Set<string>()];
   const nodes = new NodeLifecycle(cluster, options.nodeGraceMs);
   const signer = new ClusterInfoSigner(cluster);
   let garbage = { at: -Infinity, deletions: 0 };
@@ -63,7 +64,8 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
     replicaset: syncReplicaSets,
     daemonset: syncDaemonSets,
     statefulset: syncStatefulSets,
-    endpoint: syncEndpoints,
+    endpoint: () => syncEndpoints(cluster, served),
+    endpointslicemirroring: mirrorEndpoints,
     disruption: syncBudgets,
     resourcequota: syncQuotas,
     "persistentvolume-binder": () => syncVolumes(cluster, claims),

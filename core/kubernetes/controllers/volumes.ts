@@ -1,6 +1,6 @@
 /**
  * Claims and volumes find each other (kubernetes pkg/controller/volume/persistentvolume, pvcprotection, pvprotection): the smallest
- * volume that satisfies a claim is bound to it, both ways. Nothing is provisioned or deleted: there is no storage behind any of them.
+ * volume that satisfies a claim is bound to it, both ways. Nothing is provisioned: there is no storage behind any of them.
  */
 import { type KubeObject, parseQuantity } from "../schema/index.ts";
 import { at, isMap, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
@@ -12,7 +12,7 @@ const NAME = "persistentvolume-controller";
 const BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
 const COMPLETED = "pv.kubernetes.io/bind-completed";
 const DEFAULT_CLASS = "storageclass.kubernetes.io/is-default-class";
-const NO_PROVISIONER = "kubernetes.io/no-provisioner";
+export const NO_PROVISIONER = "kubernetes.io/no-provisioner";
 
 const sizeOf = (object: KubeObject, path: string): bigint => parseQuantity(textAt(at(object, path), "storage"))?.nanos ?? 0n;
 const phaseOf = (object: KubeObject): string => textAt(object, "status.phase");
@@ -88,7 +88,12 @@ async function syncVolume(cluster: Cluster, volume: KubeObject): Promise<void> {
     await cluster.change("", "persistentvolumes", volume, "", NAME, (found) => withSpec(found, { claimRef: undefined }));
     await cluster.tell(volume, "Normal", "VolumeRecycled", "Volume recycled", NAME);
   } else if (policy === "Delete" && at(volume, "spec.csi") === undefined) {
-    const message = `error getting deleter volume plugin for volume "${volume.metadata.name!}": no deletable volume plugin matched`;
+    const path = textAt(volume, "spec.hostPath.path");
+    if (/\/tmp\/./.test(path)) return cluster.remove("", "persistentvolumes", volume, NAME);
+    const message =
+      path === ""
+        ? `error getting deleter volume plugin for volume "${volume.metadata.name!}": no deletable volume plugin matched`
+        : `host_path deleter only supports /tmp/.+ but received provided ${path}`;
     if (await setPhase(cluster, volume, "Failed", message)) await cluster.tell(volume, "Warning", "VolumeFailedDelete", message, NAME);
   } else await setPhase(cluster, volume, "Released");
 }
@@ -154,7 +159,7 @@ async function bind(cluster: Cluster, claim: KubeObject, volume: KubeObject): Pr
 
 async function watchBound(cluster: Cluster, claim: KubeObject): Promise<void> {
   if (cluster.get("persistentvolumes", "", textAt(claim, "spec.volumeName")) !== undefined) return;
-  const status = { ...(claim["status"] as JsonMap), phase: "Lost" };
+  const status = { phase: "Lost" };
   await cluster.change("", "persistentvolumeclaims", claim, "status", NAME, (found) => ({ ...found, status }));
   await cluster.tell(claim, "Warning", "ClaimLost", "Bound claim has lost its PersistentVolume. Data on the volume is lost!", NAME);
 }

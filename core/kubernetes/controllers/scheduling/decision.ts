@@ -2,7 +2,7 @@
 import type { KubeObject } from "../../schema/index.ts";
 import { numberAt, textAt } from "../../server/kube-object.ts";
 import { isMirror } from "../../server/strategies.ts";
-import { misfit, type Place, score } from "./fit.ts";
+import { misfit, type Place, score, type Volumes } from "./fit.ts";
 
 export type Decision = { readonly node: string } | { readonly why: string; readonly victims?: readonly KubeObject[] };
 
@@ -17,7 +17,7 @@ function tally(nodes: number, reasons: readonly string[]): string {
 const NO_HELP = "Preemption is not helpful for scheduling";
 
 /** @param volumes those behind its claims, or what is wrong with a claim */
-export function decide(pod: KubeObject, all: readonly Place[], volumes: readonly KubeObject[] | string): Decision {
+export function decide(pod: KubeObject, all: readonly Place[], volumes: Volumes | string): Decision {
   if (all.length === 0) return { why: "no nodes available to schedule pods" };
   if (typeof volumes === "string")
     return {
@@ -50,7 +50,7 @@ function roomOn(
   pod: KubeObject,
   place: Place,
   all: readonly Place[],
-  volumes: readonly KubeObject[],
+  volumes: Volumes,
 ): { readonly victims: readonly KubeObject[] } | { readonly reasons: readonly string[] } {
   const without = (gone: readonly KubeObject[]): readonly string[] | undefined => {
     const emptier = { ...place, pods: place.pods.filter((one) => !gone.includes(one)) };

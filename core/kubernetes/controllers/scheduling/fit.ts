@@ -115,8 +115,11 @@ function badCompany(pod: KubeObject, node: KubeObject, all: readonly Place[]): M
     : undefined;
 }
 
-/** @param volumes those behind the pod's claims @returns undefined where it fits */
-export function misfit(pod: KubeObject, place: Place, all: readonly Place[], volumes: readonly KubeObject[]): Misfit | undefined {
+/** Those behind a pod's claims; undefined for a claim that finds none. */
+export type Volumes = readonly (KubeObject | undefined)[];
+
+/** @returns undefined where it fits */
+export function misfit(pod: KubeObject, place: Place, all: readonly Place[], volumes: Volumes): Misfit | undefined {
   const { node, pods } = place;
   if (at(node, "spec.unschedulable") === true && tolerationOf(pod, { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" }) === undefined)
     return never("node(s) were unschedulable");
@@ -126,6 +129,7 @@ export function misfit(pod: KubeObject, place: Place, all: readonly Place[], vol
   if (hostPorts(pod).some((port) => pods.flatMap(hostPorts).includes(port))) return crowded("node(s) didn't have free ports for the requested pod ports");
   const lacking = lacks(pod, place);
   if (lacking.length > 0) return crowded(...lacking);
+  if (volumes.includes(undefined)) return never("node(s) didn't find available persistent volumes to bind");
   if (!volumes.every((volume) => selectsNode(at(volume, "spec.nodeAffinity.required"), node))) return never("node(s) had volume node affinity conflict");
   return unevenness(pod, node, all) ?? badCompany(pod, node, all);
 }

@@ -5,14 +5,14 @@ import { conditionOf, withStatusCondition } from "../../server/conditions.ts";
 import { listAt, textAt } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { hasEnded, isActive } from "../pods.ts";
-import { claimsOf } from "../volumes.ts";
+import { claimsOf, NO_PROVISIONER, volumeFor } from "../volumes.ts";
 import { decide, priorityOf } from "./decision.ts";
-import type { Place } from "./fit.ts";
+import type { Place, Volumes } from "./fit.ts";
 
 const NAME = "default-scheduler";
 const IDLE_MS = 30_000;
 /** All that it looks at. */
-export const SCHEDULED = { nodes: {}, pods: {}, persistentvolumeclaims: {}, persistentvolumes: {} } as const;
+export const SCHEDULED = { nodes: {}, pods: {}, persistentvolumeclaims: {}, persistentvolumes: {}, storageclasses: {} } as const;
 
 /** All that decides about a pod that waits. */
 interface Situation {
@@ -47,7 +47,9 @@ export class Scheduler {
     this.lookAround();
     for (const pod of waiting.sort((a, b) => priorityOf(b) - priorityOf(a))) {
       if (this.turnedAway.get(pod) === this.situation) continue;
-      const decision = decide(pod, this.situation.places, this.volumesOf(pod));
+      const volumes = this.volumesOf(pod);
+      if (volumes === undefined) continue;
+      const decision = decide(pod, this.situation.places, volumes);
       if ("node" in decision) await this.bind(pod, decision.node);
       else if (decision.victims !== undefined) {
         await this.turnAway(pod, decision.why);
@@ -67,7 +69,7 @@ export class Scheduler {
     const { cluster, assumed } = this;
     const nodeOf = (pod: KubeObject): string | undefined => textAt(pod, "spec.nodeName") || assumed.get(pod.metadata.uid!);
     const [nodes, pods] = [cluster.all("nodes"), cluster.all("pods").filter((pod) => nodeOf(pod) !== undefined && !hasEnded(pod))];
-    const objects = [...nodes, ...pods, ...cluster.all("persistentvolumeclaims"), ...cluster.all("persistentvolumes")];
+    const objects = [...nodes, ...pods, ...cluster.all("persistentvolumeclaims"), ...cluster.all("persistentvolumes"), ...cluster.all("storageclasses")];
     const before = this.situation.objects;
     if (objects.length === before.length && objects.every((one, index) => one === before[index])) return;
     this.situation = { objects, places: nodes.map((node) => ({ node, pods: pods.filter((pod) => nodeOf(pod) === node.metadata.name) })) };
@@ -100,13 +102,19 @@ export class Scheduler {
     }
   }
 
-  /** @returns what is wrong with a claim, where something is */
-  private volumesOf(pod: KubeObject): readonly KubeObject[] | string {
+  /** @returns what is wrong with a claim, where something is; undefined while one that waited for this pod is being given its volume */
+  private volumesOf(pod: KubeObject): Volumes | string | undefined {
     const { cluster } = this;
-    const claims = claimsOf(pod).map((name) => ({ name, claim: cluster.get("persistentvolumeclaims", pod.metadata.namespace ?? "", name) }));
-    const missing = claims.find(({ claim }) => claim === undefined);
-    if (missing !== undefined) return `persistentvolumeclaim "${missing.name}" not found`;
-    if (claims.some(({ claim }) => textAt(claim, "status.phase") !== "Bound")) return "pod has unbound immediate PersistentVolumeClaims";
-    return claims.flatMap(({ claim }) => cluster.get("persistentvolumes", "", textAt(claim, "spec.volumeName")) ?? []);
+    const volumes: (KubeObject | undefined)[] = [];
+    for (const name of claimsOf(pod)) {
+      const claim = cluster.get("persistentvolumeclaims", pod.metadata.namespace ?? "", name);
+      if (claim === undefined) return `persistentvolumeclaim "${name}" not found`;
+      const kind = cluster.get("storageclasses", "", textAt(claim, "spec.storageClassName"));
+      if (textAt(claim, "status.phase") === "Bound") volumes.push(cluster.get("persistentvolumes", "", textAt(claim, "spec.volumeName")));
+      else if (textAt(kind, "volumeBindingMode") !== "WaitForFirstConsumer") return "pod has unbound immediate PersistentVolumeClaims";
+      else if (textAt(kind, "provisioner") !== NO_PROVISIONER || volumeFor(claim, cluster.all("persistentvolumes")) !== undefined) return undefined;
+      else volumes.push(undefined);
+    }
+    return volumes;
   }
 }

@@ -32,6 +32,22 @@ describe("jobs", () => {
     expect(planJob(job({ parallelism: 2, completions: 3 }), [pod("a", "Running"), pod("b", "Pending")], START).create).toHaveLength(0);
   });
 
+  it("ask their policy of failures, whose first rule that fits decides", () => {
+    const rules = [
+      { action: "Ignore", onPodConditions: [{ type: "DisruptionTarget", status: "True" }] },
+      { action: "Count", onExitCodes: { containerName: "other", operator: "In", values: [2] } },
+      { action: "FailJob", onExitCodes: { operator: "NotIn", values: [1] } },
+    ];
+    const after = (exitCode: number, more: object[] = []): unknown[] => {
+      const status = { phase: "Failed", conditions: more, containerStatuses: [{ name: "c", state: { terminated: { exitCode } } }] };
+      const plan = planJob(job({ podFailurePolicy: { rules } }), [{ ...pod("a", "Failed"), status }], START);
+      return [conditions(plan.status), plan.status["uncountedTerminatedPods"], plan.release.length];
+    };
+    expect(after(1)).toEqual([[], { failed: ["a"] }, 0]);
+    expect(after(2)).toEqual([["FailureTarget"], { failed: ["a"] }, 0]);
+    expect(after(2, [{ type: "DisruptionTarget", status: "True" }])).toEqual([[], {}, 1]);
+  });
+
   it("count a pod only once its end is written down", () => {
     const ended = pod("a", "Succeeded");
     const first = planJob(job({}), [ended], START);

@@ -7,6 +7,7 @@ import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText }
 import type { Cluster } from "../cluster.ts";
 import { isReady } from "../../server/conditions.ts";
 import { hasEnded, podFrom } from "../pods.ts";
+import { type Verdict, verdictOn } from "./failure-policy.ts";
 
 const NAME = "job-controller";
 const TRACKED = "batch.kubernetes.io/job-tracking";
@@ -89,12 +90,18 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
   }
   const known = new Set([...waiting.succeeded, ...waiting.failed]);
   const done = indexed ? parseIndexes(textAt(before, "completedIndexes")) : new Set<number>();
+  const ignored: KubeObject[] = [];
+  let fatal: Verdict | undefined;
   for (const [uid, pod] of tracked) {
     const succeeded = textAt(pod, "status.phase") === "Succeeded";
     if (succeeded && indexed) done.add(indexOf(pod));
-    if (!known.has(uid) && (succeeded || failed(pod))) uncounted[succeeded ? "succeeded" : "failed"].push(uid);
+    if (known.has(uid) || !(succeeded || failed(pod))) continue;
+    const verdict = succeeded ? undefined : verdictOn(job, pod);
+    if (verdict?.action === "FailJob") fatal ??= verdict;
+    if (verdict?.action === "Ignore") ignored.push(pod);
+    else uncounted[succeeded ? "succeeded" : "failed"].push(uid);
   }
-  const release = [...uncounted.succeeded, ...uncounted.failed].filter((uid) => known.has(uid)).map((uid) => tracked.get(uid)!);
+  const release = [...ignored, ...[...uncounted.succeeded, ...uncounted.failed].filter((uid) => known.has(uid)).map((uid) => tracked.get(uid)!)];
   const succeeded = indexed ? done.size : counts.succeeded + uncounted.succeeded.length;
   const failures = counts.failed + uncounted.failed.length;
 
@@ -109,7 +116,8 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
 
   if (!is("FailureTarget") && !is("SuccessCriteriaMet")) {
     const fail = (reason: string, message: string): void => condition("FailureTarget", "True", reason, message);
-    if (failures > limit || (restarts > 0 && restarts >= limit)) fail("BackoffLimitExceeded", "Job has reached the specified backoff limit");
+    if (fatal !== undefined) fail("PodFailurePolicy", fatal.message);
+    else if (failures > limit || (restarts > 0 && restarts >= limit)) fail("BackoffLimitExceeded", "Job has reached the specified backoff limit");
     else if (!suspended && now >= deadline) fail("DeadlineExceeded", "Job was active longer than specified deadline");
     else if (completions === undefined ? succeeded > 0 && alive.length === 0 : succeeded >= completions)
       condition("SuccessCriteriaMet", "True", "CompletionsReached", "Reached expected number of succeeded pods");
