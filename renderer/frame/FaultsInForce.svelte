@@ -19,7 +19,7 @@
         {@const words = text.faults.row(row)}
         <li>
           <span class="badge {isHard(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
-          <span class="grow">{words}</span>
+          <span class="grow words" title={words}>{words}</span>
           <span class="mono faint age">{span(screen.now - fault.since)}</span>
           <button class="btn quiet" aria-label={text.faults.undoOf(words)} disabled={!lab.connected} onclick={() => row.faults.forEach(undoFault)}>{text.faults.undo}</button>
         </li>
@@ -33,5 +33,7 @@
   p { padding: 0 var(--s4) var(--s3); }
   ul { padding-bottom: var(--s2); }
   li { display: flex; align-items: center; gap: var(--s2); padding: 3px var(--s1) 3px var(--s4); font-size: var(--t-small); line-height: var(--lh-tight); min-height: 30px; }
+  /* some end with paths, which are wider than the column: the timeline has them whole */
+  .words { overflow-wrap: anywhere; overflow: hidden; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; line-clamp: 3; }
   .age { font-size: 11px; }
 </style>
