@@ -72,6 +72,11 @@ const SINCE_34: readonly KnownDifference[] = [
     settle: (step, real, ours) => (step.kind === "raw" && BELOW_THE_API.has(step.title) && real.status !== "0" && ours.status !== "0" ? ours : real),
   },
   {
+    what: "a negative timeout is refused; for 3.4 it has passed, which it may notice only after it has answered",
+    source: "google.golang.org/grpc, internal/transport/http_util.go, decodeTimeout",
+    settle: (step, real, ours) => (step.kind === "raw" && step.headers["grpc-timeout"]?.startsWith("-") === true && ours.status === "13" ? ours : real),
+  },
+  {
     what: "with authentication enabled nobody is served who has not said who he is",
     source: "server/etcdserver/v3_server.go and v3rpc/maintenance.go, the calls of AuthInfoFromCtx",
     settle: (step, real, ours) => (real.status !== "0" && notSaid(step, ours) ? ours : real),
