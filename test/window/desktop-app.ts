@@ -2,7 +2,9 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { _electron as electron, type ElectronApplication } from "playwright-core";
+import { setTimeout as sleep } from "node:timers/promises";
+import { chromium, _electron as electron, type ElectronApplication } from "playwright-core";
+import { freePort } from "../peers/harness/ports.ts";
 
 /** Where the electron package keeps its runtime, when it was fetched. */
 function runtime(): string | undefined {
@@ -43,19 +45,44 @@ export function userEnvironment(home: string): Record<string, string> {
   return { ...(process.env as Record<string, string>), HOME: home, XDG_DATA_HOME: data, LOCALAPPDATA: data, XDG_CONFIG_HOME: join(home, "config") };
 }
 
+const ATTACH_MS = 10_000;
+
+/**
+ * Playwright never ends its launch when it attaches in the 80 ms in which a window commits its page: Chromium shows it the empty
+ * frame, and never tells of the navigation. So a second driver has a page that is loaded, and still waited for, loaded again.
+ */
+async function helpToAttach(port: number, launch: Promise<unknown>): Promise<void> {
+  const ended = launch.then(
+    () => true,
+    () => true,
+  );
+  const endsSoon = (): Promise<boolean> => Promise.race([ended, sleep(ATTACH_MS, false, { ref: false })]);
+  while (!(await endsSoon())) {
+    // a slow app does not listen yet
+    const second = await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { timeout: ATTACH_MS, noDefaults: true }).catch(() => undefined);
+    const page = second?.contexts()[0]?.pages()[0];
+    if (page !== undefined && !(await endsSoon())) await page.reload();
+    await second?.close();
+  }
+}
+
 /**
  * @param program the runtime, or a packed app
  * @param home where it keeps what belongs to its user
  */
-export function openDesktopApp(program: string, args: readonly string[], home: string): Promise<ElectronApplication> {
+export async function openDesktopApp(program: string, args: readonly string[], home: string): Promise<ElectronApplication> {
   const launcher = join(home, "launch");
   if (isRoot) {
     writeFileSync(launcher, `#!/bin/sh\nexec unshare ${AS_SOMEBODY.join(" ")} '${program}' "$@"\n`);
     chmodSync(launcher, 0o755);
   }
-  return electron.launch({
+  const port = await freePort();
+  const switches = [`--remote-debugging-port=${port}`, "--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND"];
+  const launch = electron.launch({
     executablePath: isRoot ? launcher : program,
-    args: [...(program === electronPath ? [resolve(".")] : []), "--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND", ...args],
+    args: [...(program === electronPath ? [resolve(".")] : []), ...switches, ...args],
     env: userEnvironment(home),
   });
+  await helpToAttach(port, launch);
+  return launch;
 }
