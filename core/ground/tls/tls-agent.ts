@@ -8,7 +8,11 @@ import type { TlsDialer } from "./tls-dial.ts";
 export interface SecureTarget {
   /** the host as it stands in the URL: the name that the certificate must be valid for */
   readonly verifiedHost?: string;
+  readonly handshakeMs?: number;
 }
+
+/** As in etcd's transports. Neither the timeout of a request nor its abortion counts before it has a socket. */
+const HANDSHAKE_MS = 10_000;
 
 type Created = (error: Error | null, socket?: Duplex) => void;
 
@@ -31,9 +35,19 @@ export class TlsAgent extends Agent {
     raw.once("connect", () => {
       raw.removeListener("error", fail);
       raw.setNoDelay(true);
+      // a member that is paused, or waits for a quorum, takes the connection and says nothing
+      let late: NodeJS.Timeout | undefined = setTimeout(() => {
+        late = undefined;
+        fail(new Error("net/http: TLS handshake timeout"));
+      }, options.handshakeMs ?? HANDSHAKE_MS).unref();
+      const inTime: Created = (error, socket) => {
+        if (late === undefined) return void socket?.destroy();
+        clearTimeout(late);
+        created(error, socket);
+      };
       this.dialer.handshake(raw, options.verifiedHost ?? options.host ?? "").then(
-        (socket) => created(null, socket),
-        (error: unknown) => created(error as Error),
+        (socket) => inTime(null, socket),
+        (error: unknown) => inTime(error as Error),
       );
     });
     return undefined;

@@ -9,7 +9,7 @@ export function healthy(clientUrl: string, book: AddressBook, timeoutMs: number,
   if (!URL.canParse(clientUrl)) return Promise.resolve(false);
   const url = new URL(clientUrl);
   const agent = tls === undefined ? new Agent() : new TlsAgent(tls, {});
-  const target: SecureTarget = { verifiedHost: url.hostname };
+  const target: SecureTarget = { verifiedHost: url.hostname, handshakeMs: timeoutMs };
   return new Promise((resolve) => {
     const options = {
       ...book.resolve({ host: url.hostname, port: Number(url.port) }),
