@@ -4,20 +4,23 @@
  * leaves files that fit together, and the next opening does the rest.
  */
 import { createPrivateKey, randomBytes, X509Certificate } from "node:crypto";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { replaceFile } from "../ground/platform/node/replace-file.ts";
 import { Authority, validity } from "../ground/tls/authority.ts";
 import { datedCopy } from "../ground/tls/dated-copy.ts";
 import { AUTHORITY_DAYS, HOST_DAYS } from "./member/lab-pki.ts";
 import type { HostFiles, JournalDesk } from "./shell/world.ts";
+import { unlessInTheWay } from "./files/in-the-way.ts";
 
 const SOON_MS = 30 * 86_400_000;
 /** In the lab's folder, without .crt and .key. */
 const AUTHORITIES = ["pki/ca", "pki/kubernetes/ca", "pki/kubernetes/front-proxy-ca"];
-/** On hosts: where etcd and kubeadm have certificates, and kubeconfigs with some in them. */
-const FOLDERS = ["/etc/etcd/pki", "/etc/kubernetes/pki", "/etc/kubernetes/pki/etcd", "/etc/kubernetes", "/root/.kube"];
-const FILES = /^(?:.+\.(?:crt|conf)|config)$/;
+/** On hosts: those that `kubeadm init` makes. */
+const KUBEADM_AUTHORITIES = ["/etc/kubernetes/pki/ca", "/etc/kubernetes/pki/etcd/ca", "/etc/kubernetes/pki/front-proxy-ca"];
+/** On hosts: where etcd, kubeadm and kubelets have certificates, and kubeconfigs with some in them. */
+const FOLDERS = ["/etc/etcd/pki", "/etc/kubernetes/pki", "/etc/kubernetes/pki/etcd", "/etc/kubernetes", "/root/.kube", "/var/lib/kubelet/pki"];
+const FILES = /^(?:.+\.(?:crt|conf)|config|kubelet-client-current\.pem)$/;
 
 const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/g;
 /** in a kubeconfig, as base64 */
@@ -30,7 +33,12 @@ interface Renewed {
 
 /** @param now wall ms */
 export function renewCertificates(labFolder: string, hosts: readonly Renewed[], now: number): void {
-  const authorities = AUTHORITIES.flatMap((name) => renewAuthority(join(labFolder, name), now));
+  const authorities: Authority[] = [];
+  const places = [
+    ...AUTHORITIES.map((name) => join(labFolder, name)),
+    ...hosts.flatMap(({ files }) => KUBEADM_AUTHORITIES.flatMap((path) => unlessInTheWay(() => files.real(path)) ?? [])),
+  ];
+  for (const path of places) authorities.push(...renewAuthority(path, authorities, now));
   // who has a copy of a certificate has one of the new one, too
   const known = new Map<string, string>();
   const certificate = (pem: string): string => {
@@ -46,20 +54,26 @@ export function renewCertificates(labFolder: string, hosts: readonly Renewed[], 
   };
   for (const { files, journal } of hosts) {
     const changed = FOLDERS.flatMap((folder) => {
-      const real = files.real(folder);
-      return filesIn(real).flatMap((name) => (replace(join(real, name), renewed, now) ? [`${folder}/${name}`] : []));
+      const names = unlessInTheWay(() => filesIn(files.real(folder))) ?? [];
+      return names.flatMap((name) => (replace(join(files.real(folder), name), renewed, now) ? [`${folder}/${name}`] : []));
     });
     if (changed.length > 0) journal.add("syslog", 1, `certificates had ended, or were about to, and were renewed: ${changed.join(", ")}`, "quorum-lab");
   }
 }
 
-/** With its key, so that all it has signed stays good. None where there is none, or where what is there does not fit together. */
-function renewAuthority(path: string, now: number): Authority[] {
+/**
+ * With its key, so that all it has signed stays good. None where there is none, where what is there does not fit together, or is a copy of one
+ * that is `known`. One that another has signed, as a company's is, stays its business.
+ */
+function renewAuthority(path: string, known: readonly Authority[], now: number): Authority[] {
   const [file, keyFile] = [`${path}.crt`, `${path}.key`];
-  if (!existsSync(file) || !existsSync(keyFile)) return [];
+  // a host's link may lead anywhere
+  if (![file, keyFile].every((name) => existsSync(name) && lstatSync(name).isFile())) return [];
   const key = readFileSync(keyFile, "latin1");
   try {
-    if (!new X509Certificate(readFileSync(file)).checkPrivateKey(createPrivateKey(key))) return [];
+    const certificate = new X509Certificate(readFileSync(file));
+    if (known.some((one) => one.issued(certificate))) return [];
+    if (!certificate.checkPrivateKey(createPrivateKey(key)) || !certificate.verify(certificate.publicKey)) return [];
   } catch {
     // no certificate or no key: whoever needs it says so
     return [];

@@ -1,11 +1,11 @@
 /** How clients reach a host's member: its URL, and the files that its own configuration names for TLS. */
 import { dirname } from "node:path/posix";
-import { existsSync } from "node:fs";
 import { TlsDialer } from "../ground/tls/tls-dial.ts";
 import { noTls } from "../ground/tls/tls-info.ts";
 import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import { clientUrlOf } from "./member/member-files.ts";
+import { statAt } from "./files/in-the-way.ts";
 
 /** Paths as the host sees them; "" where there is none. */
 export interface AccessFiles {
@@ -34,7 +34,7 @@ export function accessOf(own: HostAddress, settings: ReadonlyMap<string, string>
   const [cert, key] = [file("cert-file"), file("key-file")];
   const beside = dirname(cert);
   const pairs = ["client", "healthcheck-client"].map((name) => ({ cert: `${beside}/${name}.crt`, key: `${beside}/${name}.key` }));
-  const pair = pairs.find((one) => cert !== "" && existsSync(tree.real(one.cert)) && existsSync(tree.real(one.key))) ?? { cert, key };
+  const pair = pairs.find((one) => cert !== "" && [one.cert, one.key].every((name) => statAt(tree, name) !== undefined)) ?? { cert, key };
   return { url: clientUrlOf(own, true), tls: { ca: file("trusted-ca-file"), ...pair } };
 }
 

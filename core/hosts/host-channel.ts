@@ -1,11 +1,11 @@
 /** A channel to whatever member runs on a host, however its clients are let in just now: plaintext today, TLS after a restart. */
-import { statSync } from "node:fs";
 import { type CallOptions, type ChannelOptions, type ClientStream, connect, ConnectionError, type MemberChannel } from "../etcd/client/index.ts";
 import type { AddressBook } from "../ground/platform/address-book.ts";
 import type { MethodInfo } from "../ground/proto/wire.ts";
 import { TlsError } from "../ground/tls/tls-info.ts";
 import { type ClientAccess, dialerOf } from "./host-access.ts";
 import type { HostTree } from "./files/host-tree.ts";
+import { statAt } from "./files/in-the-way.ts";
 
 export interface ReachedHost {
   readonly access: ClientAccess;
@@ -56,7 +56,7 @@ export class HostChannel implements MemberChannel {
   /** What the channel that is open must have been opened for. The authorities are read when a dialler is made, so another file is another channel. */
   private wanted(): string {
     const { access, files } = this.host;
-    const changed = access.tls === undefined || access.tls.ca === "" ? 0 : (statSync(files.real(access.tls.ca), { throwIfNoEntry: false })?.mtimeMs ?? 0);
+    const changed = access.tls === undefined || access.tls.ca === "" ? 0 : (statAt(files, access.tls.ca)?.mtimeMs ?? 0);
     return `${JSON.stringify(access)} ${changed}`;
   }
 

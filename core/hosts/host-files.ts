@@ -14,6 +14,7 @@ import { FIRST_ACCOUNTS } from "./shell/accounts.ts";
 import { replaceFile } from "../ground/platform/node/replace-file.ts";
 import { CONFIG_PATH, DEFAULT_CONFIG } from "../programs/openssl/config.ts";
 import { chmodSync, existsSync, mkdirSync } from "../ground/platform/rights/fs.ts";
+import { unlessInTheWay } from "./files/in-the-way.ts";
 
 export const UNIT_FOLDER = "/etc/systemd/system";
 const ETCD_UNIT = `${UNIT_FOLDER}/etcd.service`;
@@ -70,7 +71,7 @@ export interface HostPlan {
 /** Writes what is missing; what is there stays as the user left it. */
 export function furnishHost(tree: HostTree, plan: HostPlan): void {
   const { all, member, spare } = plan;
-  for (const folder of FOLDERS) mkdirSync(tree.real(folder), { recursive: true });
+  for (const folder of FOLDERS) unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));
   const programs = ["etcd", "etcdctl", "etcdutl"];
   // "download, extract, run": the tools lie ready where a shell begins
   for (const program of programs) write(tree, `/root/${program}`, programFile(program), 0o755);
@@ -101,16 +102,19 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
 /** As a package does: it is enabled when it is new. */
 function installUnit(tree: HostTree, name: string, text: string): void {
   const file = `/usr/lib/systemd/system/${name}`;
-  if (existsSync(tree.real(file))) return;
-  write(tree, file, text);
-  new UnitFolder(tree).enable(name, file, ["multi-user.target"]);
+  if (write(tree, file, text)) unlessInTheWay(() => new UnitFolder(tree).enable(name, file, ["multi-user.target"]));
 }
 
-function write(tree: HostTree, name: string, text: string, mode = 0o644): void {
-  const path = tree.real(name);
-  if (existsSync(path)) return;
-  mkdirSync(dirname(path), { recursive: true });
-  replaceFile(path, text, mode);
-  // Windows keeps no modes itself
-  chmodSync(path, mode);
+/** @returns whether it was missing, and could be made */
+function write(tree: HostTree, name: string, text: string, mode = 0o644): boolean {
+  const written = unlessInTheWay(() => {
+    const path = tree.real(name);
+    if (existsSync(path)) return false;
+    mkdirSync(dirname(path), { recursive: true });
+    replaceFile(path, text, mode);
+    // Windows keeps no modes itself
+    chmodSync(path, mode);
+    return true;
+  });
+  return written === true;
 }

@@ -47,6 +47,7 @@ import { CutLinks } from "./cut-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
 import { HostParts } from "./control-plane/host-parts.ts";
 import type { PartName } from "../lab/contract/parts.ts";
+import { isInTheWay, unlessInTheWay } from "./files/in-the-way.ts";
 
 /** For each program of a host that is shut down: etcd serves its watches for up to 7 s. */
 export const SHUTDOWN_GRACE_MS = 10_000;
@@ -113,6 +114,7 @@ export class LabHostMachine implements ShellHost {
   private id = "";
   private clusterId = "";
   private raft: RaftView | null = null;
+  private expired = 0;
   private command = "";
   private environment: Readonly<Record<string, string>> = {};
   private user = ROOT;
@@ -142,7 +144,7 @@ export class LabHostMachine implements ShellHost {
     this.cuts = new CutLinks(book);
     this.addressBook = { ...book, dialled: this.cuts.dialled };
     this.owners = openOwners(this.files, join(folder, "owners", `${own.host}.jsonl`));
-    const isOld = retireWatcherUnit(this.files);
+    const isOld = unlessInTheWay(() => retireWatcherUnit(this.files)) ?? false;
     furnishHost(this.files, options.plan);
     if (options.isNew) options.pki.etcd(this.files, own);
     if (options.isNew || isOld) options.pki.kubernetes(this.files, own);
@@ -248,6 +250,7 @@ export class LabHostMachine implements ShellHost {
       failure: this.failure,
       raft: this.raft,
       impossible: this.impossibleFaults,
+      ...(this.expired > 0 && { expired: this.expired }),
     };
   }
 
@@ -260,6 +263,12 @@ export class LabHostMachine implements ShellHost {
 
   observed(raft: RaftView): void {
     this.raft = raft;
+  }
+
+  observedExpired(certificates: number): void {
+    if (certificates === this.expired) return;
+    this.expired = certificates;
+    this.options.onChange();
   }
 
   send(word: LabWord): void {
@@ -294,6 +303,16 @@ export class LabHostMachine implements ShellHost {
     if (!this.services.has("etcd.service")) return "/var/lib/etcd";
     const unit = this.services.onDisk("etcd");
     return dataDirectoryOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);
+  }
+
+  /** For who looks unasked, perhaps while somebody edits the unit. @returns the real path; undefined where the files do not tell */
+  findDataDirectory(): string | undefined {
+    try {
+      return this.files.real(this.dataDirectory());
+    } catch (error) {
+      if (error instanceof UnitFileError || isInTheWay(error)) return undefined;
+      throw error;
+    }
   }
 
   /** Flags of the etcd that runs here, as command line, environment and file said when it was started; undefined when none runs. */
@@ -457,14 +476,14 @@ export class LabHostMachine implements ShellHost {
   }
 
   private unitSettings(): ReadonlyMap<string, string> {
-    if (this.kubeadm !== undefined) return this.kubeadm.memberSettings();
-    if (!this.services.has("etcd.service")) return new Map();
     try {
+      if (this.kubeadm !== undefined) return this.kubeadm.memberSettings();
+      if (!this.services.has("etcd.service")) return new Map();
       const unit = this.services.onDisk("etcd");
       return settingsOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);
     } catch (error) {
-      // a unit that cannot be read: its start will say what is wrong with it
-      if (error instanceof UnitFileError) return new Map();
+      // what cannot be read: its start will say what is wrong with it
+      if (error instanceof UnitFileError || isInTheWay(error)) return new Map();
       throw error;
     }
   }

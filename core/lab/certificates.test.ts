@@ -1,6 +1,6 @@
 /** Labs that are opened after years: their certificates are good again, and nothing else about them is new. */
 import { createPrivateKey, X509Certificate } from "node:crypto";
-import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -29,7 +29,7 @@ afterEach(() => rmSync(base, { recursive: true, force: true }));
 /** Of a program that is about to be killed: what it meant to do later never comes to pass. */
 const dying: Clock = { ...nodeClock, after: () => ({ cancel: () => undefined }) };
 
-function open(name: string, later: number, flavour: LabShape["flavour"] = "systemd", clock = nodeClock): Promise<Lab> {
+function open(name: string, later: number | (() => number), flavour: LabShape["flavour"] = "systemd", clock = nodeClock): Promise<Lab> {
   return createLab({
     folder: join(base, name),
     name: "lab",
@@ -37,7 +37,7 @@ function open(name: string, later: number, flavour: LabShape["flavour"] = "syste
     members: 1,
     shape: { ...shape, flavour },
     version: "0",
-    clock: { ...clock, now: () => begin + later },
+    clock: { ...clock, now: () => begin + (typeof later === "number" ? later : later()) },
     spawnMember: fakeMembers(true).spawn,
     etcdProgram: "/nowhere/etcd",
     programs: {},
@@ -126,6 +126,32 @@ describe("certificates of a lab that is opened", () => {
     await again.execute("fault.undo", { id: again.faults.list()[0]!.id });
     expect(Object.values(certificates("lab")).map(String)).toEqual(Object.values(good).map(String));
     await again.close();
+  });
+
+  it.each(["systemd", "kubeadm"] as const)("are counted for a window when they have expired, by a fault or with time (%s)", async (flavour) => {
+    let later = 0;
+    const lab = await open("lab", () => later, flavour);
+    lab.start();
+    await expect.poll(() => lab.machine("m1").memberRuns).toBe(true);
+    const shown = (): number | undefined => lab.snapshot().state.members[0]!.expired;
+    const glanced = (): number | undefined => {
+      lab.subscribe(() => undefined)();
+      return shown();
+    };
+    expect(glanced()).toBeUndefined();
+    await lab.execute("fault.file", { host: "m1", kind: "certificate-expired" });
+    expect(shown()).toBe(problems("lab", later).filter((problem) => /hosts.m1.* ends /.test(problem)).length);
+    await lab.execute("fault.undo", { id: lab.faults.list()[0]!.id });
+    expect(shown()).toBeUndefined();
+    later += 20 * YEAR_MS;
+    const all = glanced()!;
+    expect(all).toBeGreaterThan(3);
+    // what is no certificate has no end
+    const file = lab.machine("m1").files.real(flavour === "kubeadm" ? "/etc/kubernetes/pki/etcd/peer.crt" : "/etc/etcd/pki/peer.crt");
+    rmSync(file);
+    mkdirSync(file);
+    expect(glanced()).toBe(all - 1);
+    await lab.close();
   });
 
   it("fit their keys wherever the program was killed, and the next opening does the rest", { timeout: 120_000 }, async () => {

@@ -36,6 +36,7 @@ import { Glances } from "./recording/glances.ts";
 import { KeyFollower } from "./recording/key-follower.ts";
 import { PastKeys } from "./recording/past-keys.ts";
 import { type PublishedPort, PublishedPorts } from "./published-ports.ts";
+import { ExpiredCertificates } from "./registry/certificate-map.ts";
 import { Registry } from "./registry/registry.ts";
 import { Observation } from "./observed/observation.ts";
 import { refuseLaterSideFiles } from "./side-files.ts";
@@ -174,6 +175,7 @@ export class Lab implements LabHost, CommandedLab {
   readonly pastKeys: PastKeys;
   private readonly follower: KeyFollower;
   private readonly glances: Glances;
+  private readonly expired: ReadonlyMap<LabHostMachine, ExpiredCertificates>;
   private servicesTimer: Timer | undefined;
   private readonly partNotes = new PartNotes();
   private steadyTimer: Timer | undefined;
@@ -214,7 +216,10 @@ export class Lab implements LabHost, CommandedLab {
       mail: this.mail,
       feed,
       note: (what) => this.note(what),
-      filesChanged: () => this.disk.forget(),
+      filesChanged: () => {
+        this.disk.forget();
+        this.countExpired();
+      },
     });
     // the hosts, who tell of themselves when all are there
     const telemetry = new Telemetry(feed, this.seen.timeline, this.seen.ways, this.mail, clock, this.telemetryEvents());
@@ -270,10 +275,12 @@ export class Lab implements LabHost, CommandedLab {
       onChange: (snapshots, searched) => feed.pass({ type: "snapshots", snapshots, searched }),
       onSaved: (host, path) => this.note({ host, kind: "snapshot", text: `snapshot saved at ${path}`, tone: "good" }),
     });
+    this.expired = new Map(this.hosts.map((host) => [host, new ExpiredCertificates(host.files)]));
     this.glances = new Glances(clock, {
       watching: () => {
         if (!this.lookouts.isLooking("watching")) for (const host of this.hosts) this.askForWatching(host);
       },
+      certificates: () => this.countExpired(),
       snapshots: () => void this.snapshots.list(),
     });
     // what shells and windows use
@@ -466,6 +473,10 @@ export class Lab implements LabHost, CommandedLab {
   private askForWatching(host: LabHostMachine): void {
     host.send({ type: "watching", on: true });
     host.send({ type: "watching", on: false });
+  }
+
+  private countExpired(): void {
+    for (const [host, expired] of this.expired) host.observedExpired(expired.count(this.options.clock.now()));
   }
 
   private observed(host: string, raft: RaftView): void {

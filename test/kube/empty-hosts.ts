@@ -17,18 +17,28 @@ export class EmptyHosts {
 
   async start(spare: number): Promise<void> {
     this.folder = mkdtempSync(join(tmpdir(), "quorum-lab-empty-"));
+    await this.open(spare, 0);
+    this.lab.start();
+  }
+
+  /** Closed, and opened when that much time has passed. Nothing is started: its processes would go by the true time. */
+  async openAfter(ms: number): Promise<void> {
+    await this.lab.close("discard");
+    await this.open(this.lab.hosts.length, ms);
+  }
+
+  private async open(spare: number, laterMs: number): Promise<void> {
     this.lab = await createLab({
       folder: join(this.folder, "lab"),
       name: "empty",
       members: spare,
       shape: { voters: 0, learners: 0, spare, tls: true, auth: false, etcd: "3.6", flags: "3.6", flavour: "kubeadm", kubernetes: true, empty: true },
       version: "0",
-      clock: nodeClock,
+      clock: { ...nodeClock, now: () => nodeClock.now() + laterMs },
       spawnMember: spawnNodeMember,
       etcdProgram,
       programs: labPrograms,
     });
-    this.lab.start();
   }
 
   async close(): Promise<void> {

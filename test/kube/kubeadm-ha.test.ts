@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { causesOf } from "../../core/lab/contract/causes.ts";
 import { LEADS } from "../../core/lab/contract/parts.ts";
+import { certificateMap } from "../../core/lab/registry/certificate-map.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 import { isLoopback, listening } from "../member/harness/listeners.ts";
 import type { Commands } from "../../core/lab/contract/protocol.ts";
@@ -221,5 +222,17 @@ END
     await expect.poll(() => kubectl("scale deployment web --replicas 3"), WAIT).toBe("deployment.apps/web scaled\n");
     await expect.poll(() => kubectl("get deployment web -o jsonpath={.status.readyReplicas}"), WAIT).toBe("3");
     expect(whyOf(/controller manager has taken the lease/)[0]).toMatch(new RegExp(`^${lost}: the controller manager has `));
+  });
+
+  it.each([2, 11])("has good certificates of the same authorities when it is opened after %i years", async (years) => {
+    const later = years * 365 * 86_400_000;
+    await hosts.openAfter(later);
+    const held = hosts.lab.hosts.flatMap(({ name, files }) => certificateMap(files).map((one) => ({ ...one, host: name })));
+    // the one that was damaged above is none, and a kubelet's own is checked by nobody
+    const checked = held.filter(({ use, endsAt }) => endsAt !== null && use !== "kubelet-server");
+    expect(checked.filter(({ use }) => use === "kubelet").map(({ host }) => host)).toEqual(["m1", "m2", "m3", "m4"]);
+    expect(checked.filter(({ endsAt, authority }) => endsAt! < Date.now() + later || authority === "").map(({ host, path }) => `${host}:${path}`)).toEqual([]);
+    const copies = ["m1", "m2", "m3", "m4"].map((host) => readFileSync(hosts.lab.machine(host).files.real("/etc/kubernetes/pki/ca.crt"), "utf8"));
+    expect(new Set(copies).size).toBe(1);
   });
 });

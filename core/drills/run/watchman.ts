@@ -7,6 +7,7 @@ import type { Lab } from "../../lab/index.ts";
 import type { HostPath } from "../format/drill.ts";
 import { type Danger, DangerWatch, type HostSight, type Sight } from "./dangers.ts";
 import { hexId, type LabEyes } from "./lab-eyes.ts";
+import { statAt } from "../../hosts/files/in-the-way.ts";
 
 const LOOK_MS = 700;
 const ASK_MS = 600;
@@ -136,11 +137,7 @@ export class Watchman {
           member: mine?.member ?? (running ? host.view().id : ""),
           cluster: mine?.cluster ?? "",
           flags: host.runningSettings ?? new Map<string, string>(),
-          // the folder that the running process was told, whatever its file says by now
-          hasData:
-            statSync(join(host.files.real(host.runningSettings?.get("data-dir") ?? host.dataDirectory()), "member", "snap", "db"), {
-              throwIfNoEntry: false,
-            }) !== undefined,
+          hasData: hasData(host),
           databases: databasesUnder(host.files.root, 0),
         };
       }),
@@ -174,4 +171,11 @@ function entriesOf(folder: string): Dirent[] {
 
 function digestOf(path: string): string | undefined {
   return statSync(path, { throwIfNoEntry: false })?.isFile() === true ? createHash("sha256").update(readFileSync(path)).digest("hex") : undefined;
+}
+
+/** In the folder that the running process was told, whatever its file says by now. */
+function hasData(host: Lab["hosts"][number]): boolean {
+  const found = host.findDataDirectory();
+  const folder = host.runningSettings?.get("data-dir") ?? (found === undefined ? undefined : host.files.shown(found));
+  return folder !== undefined && statAt(host.files, `${folder}/member/snap/db`) !== undefined;
 }

@@ -4,6 +4,7 @@ import { basename, dirname, join } from "node:path";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { ContainerLogLine } from "../shell/containers.ts";
 import { LineCutter } from "../units/lines.ts";
+import { isInTheWay } from "../files/in-the-way.ts";
 
 const FILE_BYTES_MAX = 2 * 1024 * 1024;
 const OLD_FILES_MAX = 2;
@@ -32,8 +33,10 @@ export class ContainerLog {
   add(stream: ContainerLogLine["stream"], text: string): void {
     const line: ContainerLogLine = { at: timeText(this.clock.now()), stream, text };
     const bytes = Buffer.from(`${line.at} ${stream} F ${text}\n`);
-    if (this.bytes + bytes.length > FILE_BYTES_MAX) this.turnOver();
-    appendFileSync(this.file, bytes);
+    unlessGone(() => {
+      if (this.bytes + bytes.length > FILE_BYTES_MAX) this.turnOver();
+      appendFileSync(this.file, bytes);
+    });
     this.bytes += bytes.length;
     this.onLine(text);
     for (const listener of this.listeners) listener(line);
@@ -47,7 +50,7 @@ export class ContainerLog {
   /** oldest first */
   read(): ContainerLogLine[] {
     return [...this.oldFiles(), this.file]
-      .flatMap((file) => (existsSync(file) ? readFileSync(file, "utf8").split("\n") : []))
+      .flatMap((file) => unlessGone(() => readFileSync(file, "utf8").split("\n")) ?? [])
       .flatMap((text) => {
         const match = /^(\S+) (stdout|stderr) [FP] (.*)$/s.exec(text);
         return match === null ? [] : [{ at: match[1]!, stream: match[2] as ContainerLogLine["stream"], text: match[3]! }];
@@ -60,7 +63,7 @@ export class ContainerLog {
   }
 
   remove(): void {
-    for (const file of [...this.oldFiles(), this.file]) rmSync(file, { force: true });
+    for (const file of [...this.oldFiles(), this.file]) unlessGone(() => rmSync(file, { recursive: true }));
   }
 
   private turnOver(): void {
@@ -73,10 +76,20 @@ export class ContainerLog {
   private oldFiles(): string[] {
     const folder = dirname(this.file);
     const prefix = `${basename(this.file)}.`;
-    return readdirSync(folder)
+    return (unlessGone(() => readdirSync(folder)) ?? [])
       .filter((name) => name.startsWith(prefix))
       .sort()
       .map((name) => join(folder, name));
+  }
+}
+
+/** After `rm -rf /var/log/*` containers go on, and what they write is lost, as at work. */
+function unlessGone<T>(work: () => T): T | undefined {
+  try {
+    return work();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT" || isInTheWay(error)) return undefined;
+    throw error;
   }
 }
 

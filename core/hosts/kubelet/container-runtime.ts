@@ -15,6 +15,7 @@ import { environmentOf, type Image } from "./images.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { PretendedProcess } from "./pretended-process.ts";
 import type { ContainerSpec, StaticPod } from "./static-pod.ts";
+import { isInTheWay, unlessInTheWay } from "../files/in-the-way.ts";
 
 const LAYERS = "/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots";
 const POD_LOGS = "/var/log/pods";
@@ -98,9 +99,8 @@ export class ContainerRuntime {
 
   constructor(private readonly options: RuntimeOptions) {
     // what an earlier opening left: its containers have ended with it
-    rmSync(options.tree.real(LAYERS), { recursive: true, force: true });
-    rmSync(options.tree.real(CONTAINER_LOGS), { recursive: true, force: true });
-    for (const folder of [LAYERS, CONTAINER_LOGS, POD_LOGS]) mkdirSync(options.tree.real(folder), { recursive: true });
+    for (const folder of [LAYERS, CONTAINER_LOGS]) unlessInTheWay(() => rmSync(options.tree.real(folder), { recursive: true, force: true }));
+    for (const folder of [LAYERS, CONTAINER_LOGS, POD_LOGS]) unlessInTheWay(() => mkdirSync(options.tree.real(folder), { recursive: true }));
   }
 
   /** newest first */
@@ -143,6 +143,15 @@ export class ContainerRuntime {
 
   /** @throws StartError */
   start(sandbox: Sandbox, spec: ContainerSpec, image: Image, mounts: readonly Mount[]): Container {
+    try {
+      return this.create(sandbox, spec, image, mounts);
+    } catch (error) {
+      if (!isInTheWay(error)) throw error;
+      throw new StartError("CreateContainerError", `failed to create containerd container: ${this.options.tree.shownText(error.message)}`);
+    }
+  }
+
+  private create(sandbox: Sandbox, spec: ContainerSpec, image: Image, mounts: readonly Mount[]): Container {
     const { tree, clock } = this.options;
     const { pod } = sandbox;
     const logFolder = `${POD_LOGS}/${pod.namespace}_${pod.name}_${pod.uid}/${spec.name}`;
@@ -232,8 +241,8 @@ export class ContainerRuntime {
   remove(container: Container): void {
     const at = this.all.indexOf(container);
     if (at >= 0) this.all.splice(at, 1);
-    rmSync(join(container.tree.root, ".."), { recursive: true, force: true });
-    rmSync(this.linkPath(container), { force: true });
+    unlessInTheWay(() => rmSync(join(container.tree.root, ".."), { recursive: true, force: true }));
+    unlessInTheWay(() => rmSync(this.linkPath(container), { recursive: true, force: true }));
     container.log.remove();
   }
 
@@ -243,7 +252,7 @@ export class ContainerRuntime {
     if (at >= 0) this.boxes.splice(at, 1);
     const { pod } = sandbox;
     if (this.boxes.some((one) => one.pod.uid === pod.uid)) return;
-    rmSync(this.options.tree.real(`${POD_LOGS}/${pod.namespace}_${pod.name}_${pod.uid}`), { recursive: true, force: true });
+    unlessInTheWay(() => rmSync(this.options.tree.real(`${POD_LOGS}/${pod.namespace}_${pod.name}_${pod.uid}`), { recursive: true, force: true }));
   }
 
   /** A pod's sandbox that has been stopped is to be seen for a while. */
@@ -283,7 +292,10 @@ export class ContainerRuntime {
   }
 
   private link(container: Container): void {
-    symlinkSync(`../pods/${container.logPath.slice(POD_LOGS.length + 1)}`, this.linkPath(container));
+    unlessInTheWay(() => {
+      mkdirSync(this.options.tree.real(CONTAINER_LOGS), { recursive: true });
+      symlinkSync(`../pods/${container.logPath.slice(POD_LOGS.length + 1)}`, this.linkPath(container));
+    });
   }
 }
 

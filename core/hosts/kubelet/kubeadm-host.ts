@@ -16,6 +16,7 @@ import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { probeFrom } from "./probe-call.ts";
 import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
 import { watchFolder } from "./watch-folder.ts";
+import { unlessInTheWay } from "../files/in-the-way.ts";
 
 /** How long a start or a stop is waited for. */
 const WAIT_MS = 45_000;
@@ -85,11 +86,11 @@ export class KubeadmHost {
 
   /** Where the manifest leads etcd to, as the host sees it. */
   dataDirectory(): string {
-    const found = this.member();
-    if (found === undefined) return "/var/lib/etcd";
-    const { tree } = this.options;
-    const inside = dataDirectoryOf(found.command.slice(1), found.env, found.tree, "/");
-    return tree.shown(found.tree.real(inside));
+    const led = unlessInTheWay(() => {
+      const found = this.member();
+      return found?.tree.real(dataDirectoryOf(found.command.slice(1), found.env, found.tree, "/"));
+    });
+    return led === undefined ? "/var/lib/etcd" : this.options.tree.shown(led);
   }
 
   /** @throws UnitError where nobody would see it */

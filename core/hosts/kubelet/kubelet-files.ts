@@ -10,6 +10,7 @@ import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../../
 import type { MemberPlan } from "../member/member-files.ts";
 import { archiveOf, SOURCES } from "../shell/packages.ts";
 import { preparedPlan } from "./prepared-plan.ts";
+import { unlessInTheWay } from "../files/in-the-way.ts";
 
 const UNIT = "/usr/lib/systemd/system/kubelet.service";
 const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";
@@ -57,7 +58,7 @@ export function furnishPackages(tree: HostFiles): void {
   put(tree, DROP_IN, DROP_IN_TEXT);
   put(tree, `${SOURCES}/kubernetes.list`, `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${archiveOf(kubernetesMinor(KUBERNETES_VERSION))} /\n`);
   for (const folder of [MANIFESTS, "/etc/systemd/system/kubelet.service.d", "/etc/sysctl.d", "/etc/modules-load.d", "/etc/apt/keyrings"])
-    mkdirSync(tree.real(folder), { recursive: true });
+    unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));
 }
 
 /** What kubeadm gives the kubelet of a new host. */
@@ -79,8 +80,10 @@ export function furnishKubeconfigs(tree: HostFiles, node: string, configFor: (id
 }
 
 function put(tree: HostFiles, name: string, text: string, mode = 0o644): void {
-  const path = tree.real(name);
-  if (existsSync(path)) return;
-  mkdirSync(tree.real(posix.dirname(name)), { recursive: true });
-  writeFileSync(path, text, { mode });
+  unlessInTheWay(() => {
+    const path = tree.real(name);
+    if (existsSync(path)) return;
+    mkdirSync(tree.real(posix.dirname(name)), { recursive: true });
+    writeFileSync(path, text, { mode });
+  });
 }

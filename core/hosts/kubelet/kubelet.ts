@@ -30,6 +30,7 @@ import { PodStatuses } from "./pod-status.ts";
 import { PodWorker } from "./pod-worker.ts";
 import type { ProbeCall } from "./prober.ts";
 import { fullName, type StaticPod } from "./static-pod.ts";
+import { isInTheWay } from "../files/in-the-way.ts";
 
 export interface KubeletOptions {
   readonly host: string;
@@ -81,8 +82,9 @@ export class Kubelet implements RunningService {
     try {
       this.begin(kubeletSettings(options.args, options.tree, options.runtimeRuns()));
     } catch (error) {
-      if (!(error instanceof StartProblem)) throw error;
-      this.fail(error.message);
+      if (error instanceof StartProblem) this.fail(error.message);
+      else if (isInTheWay(error)) this.fail(`failed to run Kubelet: ${options.tree.shownText(error.message)}`);
+      else throw error;
     }
   }
 
@@ -124,9 +126,9 @@ export class Kubelet implements RunningService {
         const access = await bootstrap.step(tree, settings.kubeconfig);
         if (access !== undefined && !this.over) return this.join(access, node, settings);
       } catch (error) {
-        if (!(error instanceof ApiError)) throw error;
+        if (!(error instanceof ApiError) && !isInTheWay(error)) throw error;
         if (error.message !== said && !this.over)
-          this.log.error("certificate_manager.go:562", "Failed while requesting a signed certificate from the control plane", error.message);
+          this.log.error("certificate_manager.go:562", "Failed while requesting a signed certificate from the control plane", tree.shownText(error.message));
         said = error.message;
       }
       await new Promise<void>((resolve) => clock.after(BOOTSTRAP_MS, resolve));

@@ -3,11 +3,12 @@
  * 20 seconds. A file that an event tells of and that cannot be read leaves the pod that it was; the next reading of the whole folder
  * finds no pod in it, and the pod ends. Names that begin with a dot are passed over; all others are read, whatever they end in.
  */
-import { readdirSync, readFileSync, statSync, type Stats } from "node:fs";
+import { readFileSync, type Stats } from "node:fs";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Klog } from "./klog.ts";
 import { fullName, ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
+import { namesAt, statAt } from "../files/in-the-way.ts";
 
 /** fileCheckFrequency */
 const RESCAN_MS = 20_000;
@@ -63,7 +64,7 @@ export class ManifestFolder {
 
   private watch(): void {
     const { folder, tree, watch } = this.options;
-    const found = statSync(tree.real(folder), { throwIfNoEntry: false });
+    const found = statAt(tree, folder);
     if (this.stopWatch !== undefined && found?.ino === this.watched) return;
     // a folder that was made anew is another one
     this.stopWatch?.();
@@ -80,14 +81,13 @@ export class ManifestFolder {
     } catch (error) {
       // the folder is not there, which reading it says
       if ((error as NodeJS.ErrnoException).code !== "ENOENT")
-        this.options.log.error("file_linux.go:61", "Unable to read config path", (error as Error).message, { path: folder });
+        this.options.log.error("file_linux.go:61", "Unable to read config path", tree.shownText((error as Error).message), { path: folder });
     }
   }
 
   private readAll(): void {
     const { folder, tree, log } = this.options;
-    const real = tree.real(folder);
-    const found = statSync(real, { throwIfNoEntry: false });
+    const found = statAt(tree, folder);
     this.pods = new Map();
     this.nameOfFile.clear();
     if (found === undefined) {
@@ -95,11 +95,9 @@ export class ManifestFolder {
       this.tell();
       return;
     }
-    const names = found.isDirectory()
-      ? readdirSync(real)
-          .filter((name) => !name.startsWith("."))
-          .sort()
-      : [];
+    const names = namesAt(tree, folder)
+      .filter((name) => !name.startsWith("."))
+      .sort();
     for (const name of names) this.readListed(`${folder}/${name}`);
     this.tell();
   }
@@ -172,7 +170,7 @@ export class ManifestFolder {
 
   /** Links are followed, as the kubelet follows them. */
   private stat(file: string): Stats | undefined {
-    return statSync(this.options.tree.real(file), { throwIfNoEntry: false });
+    return statAt(this.options.tree, file);
   }
 
   private tell(): void {

@@ -9,6 +9,7 @@ import type { HostTree } from "../files/host-tree.ts";
 import type { ManifestPlaces } from "../shell/containers.ts";
 import { UnitError } from "../shell/world.ts";
 import { folderIn, readConfig } from "./settings.ts";
+import { statAt } from "../files/in-the-way.ts";
 
 export class Manifests {
   constructor(
@@ -23,7 +24,7 @@ export class Manifests {
   /** @returns undefined where it is in neither place */
   find(pod: string): { readonly path: string; readonly isWatched: boolean } | undefined {
     const { watched, parked } = this.placesOf(pod);
-    const path = [watched, parked].find((one) => existsSync(this.tree.real(one)));
+    const path = [watched, parked].find((one) => statAt(this.tree, one)?.isFile());
     return path === undefined ? undefined : { path, isWatched: path === watched };
   }
 

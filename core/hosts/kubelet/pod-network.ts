@@ -1,8 +1,9 @@
 /** A node has a network for its pods when a plugin has left its configuration. The plugin's pod is pretended: the kubelet writes the file for it. */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import type { PodHost } from "../../kubernetes/controllers/pretended/pods.ts";
 import { listAt, textAt } from "../../kubernetes/server/kube-object.ts";
 import type { HostFiles } from "../shell/world.ts";
+import { namesAt, unlessInTheWay } from "../files/in-the-way.ts";
 
 const FOLDER = "/etc/cni/net.d";
 
@@ -14,7 +15,7 @@ export function configureNetwork(tree: HostFiles, name: string): void {
 export function podNetwork(tree: HostFiles, onChange: () => void): PodHost {
   return {
     networkProblem: () =>
-      existsSync(tree.real(FOLDER)) && readdirSync(tree.real(FOLDER)).some((name) => /\.(conf|conflist|json)$/.test(name))
+      namesAt(tree, FOLDER).some((name) => /\.(conf|conflist|json)$/.test(name))
         ? ""
         : "container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized",
     started(pod) {
@@ -24,7 +25,7 @@ export function podNetwork(tree: HostFiles, onChange: () => void): PodHost {
         )
       )
         return;
-      configureNetwork(tree, pod.metadata.ownerReferences?.[0]?.name ?? pod.metadata.name!);
+      unlessInTheWay(() => configureNetwork(tree, pod.metadata.ownerReferences?.[0]?.name ?? pod.metadata.name!));
       onChange();
     },
   };

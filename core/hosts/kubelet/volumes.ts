@@ -5,6 +5,7 @@ import { posix } from "node:path";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Mount } from "./mounted-tree.ts";
 import type { ContainerSpec, StaticPod, VolumeSpec } from "./static-pod.ts";
+import { isInTheWay } from "../files/in-the-way.ts";
 
 /** A volume that cannot be had: the pod waits for it. */
 export class VolumeError extends Error {
@@ -23,7 +24,15 @@ export class VolumeError extends Error {
  * @throws VolumeError
  */
 export function setUpVolumes(pod: StaticPod, tree: FileTree): ReadonlyMap<string, string> {
-  return new Map(pod.volumes.map((volume) => [volume.name, setUp(volume, pod, tree)]));
+  return new Map(
+    pod.volumes.map((volume) => {
+      try {
+        return [volume.name, setUp(volume, pod, tree)];
+      } catch (error) {
+        throw isInTheWay(error) ? new VolumeError(volume.name, tree.shownText(error.message)) : error;
+      }
+    }),
+  );
 }
 
 function setUp(volume: VolumeSpec, pod: StaticPod, tree: FileTree): string {

@@ -17,9 +17,10 @@ import { LabRemarks } from "./remarks/lab-remarks.ts";
 import { nearestTo } from "./remarks/nearest-command.ts";
 import type { ShellTerminal } from "./terminal.ts";
 import type { ShellHost, ShellWorld } from "./world.ts";
-import { existsSync, readdirSync, statSync } from "../../ground/platform/rights/fs.ts";
+import { existsSync, readdirSync } from "../../ground/platform/rights/fs.ts";
 import { ROOT, type User } from "../../ground/platform/rights/user.ts";
 import { userVariables } from "./accounts.ts";
+import { unlessInTheWay } from "../files/in-the-way.ts";
 
 export interface ShellSessionOptions {
   readonly world: ShellWorld;
@@ -256,14 +257,10 @@ async function logIn(frame: Frame, signal: AbortSignal): Promise<void> {
 
 function profileFiles({ host: { files }, user }: Frame): string[] {
   const bashrc = `${user.home}/.bashrc`;
-  const folder = files.real(PROFILE_FOLDER);
-  const names =
-    statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true
-      ? readdirSync(folder)
-          .filter((name) => name.endsWith(".sh"))
-          .sort()
-      : [];
-  return [...names.map((name) => `${PROFILE_FOLDER}/${name}`), ...(existsSync(files.real(bashrc)) ? [bashrc] : [])];
+  const isThere = (name: string): boolean => unlessInTheWay(() => existsSync(files.real(name))) === true;
+  const names = (isThere(PROFILE_FOLDER) ? unlessInTheWay(() => readdirSync(files.real(PROFILE_FOLDER))) : undefined) ?? [];
+  const scripts = names.filter((name) => name.endsWith(".sh")).sort();
+  return [...scripts.map((name) => `${PROFILE_FOLDER}/${name}`), ...(isThere(bashrc) ? [bashrc] : [])];
 }
 
 async function runOnHost(options: ShellSessionOptions, host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number> {

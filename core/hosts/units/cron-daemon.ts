@@ -2,7 +2,7 @@
  * cron of a host (cron(8)): once a minute it looks at /var/spool/cron/crontabs, /etc/crontab and /etc/cron.d and runs what is
  * due, in the lab's shell. What a job writes goes to /var/mail, as cron's mail does where a host delivers it itself.
  */
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import { nextTime } from "../../ground/schedule/calendar.ts";
 import { CrontabError, type CronJob, parseCrontab } from "../../ground/schedule/crontab.ts";
@@ -10,6 +10,7 @@ import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "./service-runner.ts";
 import type { User } from "../../ground/platform/rights/user.ts";
 import { Accounts } from "../shell/accounts.ts";
+import { namesAt, statAt, unlessInTheWay } from "../files/in-the-way.ts";
 
 export interface CronPlace {
   readonly tree: HostTree;
@@ -74,17 +75,15 @@ export class CronDaemon implements RunningService {
   }
 
   private inFolder(folder: string, withUser: boolean): CronJob[] {
-    const real = this.place.tree.real(folder);
     // cron leaves out names with dots: backups of editors and packages
-    const names = existsSync(real) ? readdirSync(real).filter((name) => /^[A-Za-z0-9_-]+$/.test(name)) : [];
+    const names = namesAt(this.place.tree, folder).filter((name) => /^[A-Za-z0-9_-]+$/.test(name));
     return names.flatMap((name) => this.inFile(`${folder}/${name}`, withUser).map((job) => (withUser ? job : { ...job, user: name })));
   }
 
   private inFile(file: string, withUser: boolean): CronJob[] {
-    const real = this.place.tree.real(file);
-    if (statSync(real, { throwIfNoEntry: false })?.isFile() !== true) return [];
+    if (statAt(this.place.tree, file)?.isFile() !== true) return [];
     try {
-      return parseCrontab(readFileSync(real, "utf8"), withUser);
+      return parseCrontab(readFileSync(this.place.tree.real(file), "utf8"), withUser);
     } catch (error) {
       if (!(error instanceof CrontabError)) throw error;
       const text = `(*system*) ERROR (Syntax error, this crontab file will be ignored) ${file}:${error.line}: ${error.message}`;
@@ -109,7 +108,7 @@ export class CronDaemon implements RunningService {
     this.running.add(running);
     void running.ended.then(() => {
       this.running.delete(running);
-      if (output.length > 0) this.mail(job, output.join("\n"));
+      if (output.length > 0) unlessInTheWay(() => this.mail(job, output.join("\n")));
     });
   }
 

@@ -1,5 +1,5 @@
 /** One service of a host: started, watched, restarted as its policy says. What systemd would write to the journal stands there too. */
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import type { Timer } from "../../ground/platform/clock.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../shell/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
@@ -9,6 +9,7 @@ import { type ExecLine, expandWords, parseEnvironmentFile, parseUnit, type UnitF
 import type { UnitSource } from "./unit-folder.ts";
 import { ROOT } from "../../ground/platform/rights/user.ts";
 import { type FailedStep, prepareUser } from "./unit-user.ts";
+import { statAt } from "../files/in-the-way.ts";
 
 /** A start returns at the latest after this long; a member that has no quorum goes on trying. */
 const START_WAIT_MS = 15_000;
@@ -324,9 +325,9 @@ export class ServiceUnit implements HostUnit {
   private environment(): Readonly<Record<string, string>> | string {
     const all: Record<string, string> = { ...this.file.environment };
     for (const { path, optional } of this.file.environmentFiles) {
-      const real = this.place.tree.real(path);
-      if (existsSync(real)) Object.assign(all, parseEnvironmentFile(readFileSync(real, "utf8")));
-      else if (!optional) return "No such file or directory";
+      const found = statAt(this.place.tree, path);
+      if (found?.isFile() === true) Object.assign(all, parseEnvironmentFile(readFileSync(this.place.tree.real(path), "utf8")));
+      else if (!optional) return found?.isDirectory() === true ? "Is a directory" : "No such file or directory";
     }
     return all;
   }

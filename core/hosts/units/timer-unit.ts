@@ -1,5 +1,5 @@
 /** One timer of a host: it waits for its next moment and then starts its unit (systemd.timer(5)). */
-import { mkdirSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import { mkdirSync, utimesSync, writeFileSync } from "node:fs";
 import type { Timer } from "../../ground/platform/clock.ts";
 import { nextTime } from "../../ground/schedule/calendar.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../shell/world.ts";
@@ -7,6 +7,7 @@ import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-un
 import { ServiceUnit } from "./service-unit.ts";
 import { parseTimer, type TimerFile } from "./timer-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
+import { statAt, unlessInTheWay } from "../files/in-the-way.ts";
 
 const STAMPS = "/var/lib/systemd/timers";
 /** timers of the platform end at 2^31 ms, and wall clocks jump: it looks again after this long */
@@ -195,14 +196,16 @@ export class TimerUnit implements HostUnit {
 
   private stamp(): number | undefined {
     if (!this.file.persistent) return undefined;
-    return statSync(this.place.tree.real(`${STAMPS}/stamp-${this.name}`), { throwIfNoEntry: false })?.mtimeMs;
+    return statAt(this.place.tree, `${STAMPS}/stamp-${this.name}`)?.mtimeMs;
   }
 
   private markStamp(at: number): void {
-    mkdirSync(this.place.tree.real(STAMPS), { recursive: true });
-    const path = this.place.tree.real(`${STAMPS}/stamp-${this.name}`);
-    writeFileSync(path, "");
-    utimesSync(path, at / 1000, at / 1000);
+    unlessInTheWay(() => {
+      mkdirSync(this.place.tree.real(STAMPS), { recursive: true });
+      const path = this.place.tree.real(`${STAMPS}/stamp-${this.name}`);
+      writeFileSync(path, "");
+      utimesSync(path, at / 1000, at / 1000);
+    });
   }
 
   private turn(activity: UnitActivity): void {

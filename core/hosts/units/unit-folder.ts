@@ -2,9 +2,10 @@
  * Where a host's units lie: the administrator's folder before the distribution's, drop-ins beside them, links of targets
  * that say what is enabled, and links to /dev/null that mask (systemd.unit(5)).
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, type Stats } from "node:fs";
 import { lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
 import type { HostTree } from "../files/host-tree.ts";
+import { namesAt, unlessInTheWay } from "../files/in-the-way.ts";
 
 const OWN = "/etc/systemd/system";
 const VENDOR = "/usr/lib/systemd/system";
@@ -22,12 +23,12 @@ export interface UnitSource {
 
 export class UnitFolder {
   constructor(private readonly tree: HostTree) {
-    mkdirSync(tree.real(OWN), { recursive: true });
+    unlessInTheWay(() => mkdirSync(tree.real(OWN), { recursive: true }));
   }
 
   /** Units with a file, in the order of their names. */
   names(): string[] {
-    const found = [OWN, TRANSIENT, VENDOR].flatMap((folder) => this.entries(folder)).filter((name) => KINDS.test(name));
+    const found = [OWN, TRANSIENT, VENDOR].flatMap((folder) => namesAt(this.tree, folder)).filter((name) => KINDS.test(name));
     return [...new Set(found)].sort();
   }
 
@@ -51,7 +52,7 @@ export class UnitFolder {
 
   /** Takes a transient unit's file away, or all that are left of the host's last run. */
   forget(name = ""): void {
-    rmSync(`${this.tree.real(TRANSIENT)}/${name}`, { recursive: true, force: true });
+    unlessInTheWay(() => rmSync(`${this.tree.real(TRANSIENT)}/${name}`, { recursive: true, force: true }));
   }
 
   enabled(name: string): boolean {
@@ -98,7 +99,7 @@ export class UnitFolder {
     // the same file name further up hides the one further down
     const files = new Map<string, string>();
     for (const folder of [`${VENDOR}/${kind}`, `${OWN}/${kind}`, `${VENDOR}/${name}.d`, `${OWN}/${name}.d`, `${beside}/${name}.d`]) {
-      for (const entry of this.entries(folder)) if (entry.endsWith(".conf")) files.set(entry, `${folder}/${entry}`);
+      for (const entry of namesAt(this.tree, folder)) if (entry.endsWith(".conf")) files.set(entry, `${folder}/${entry}`);
     }
     return [...files.keys()].sort().flatMap((entry) => {
       const file = files.get(entry)!;
@@ -108,18 +109,21 @@ export class UnitFolder {
   }
 
   private wants(): string[] {
-    return this.entries(OWN)
+    return namesAt(this.tree, OWN)
       .filter((name) => /\.(wants|requires)$/.test(name))
       .map((name) => `${OWN}/${name}`);
   }
 
   private masks(file: string): boolean {
-    const place = this.place(file);
-    return lstatSync(place, { throwIfNoEntry: false })?.isSymbolicLink() === true && readlinkSync(place) === "/dev/null";
+    return this.stat(file)?.isSymbolicLink() === true && readlinkSync(this.place(file)) === "/dev/null";
   }
 
   private isThere(file: string): boolean {
-    return lstatSync(this.place(file), { throwIfNoEntry: false }) !== undefined;
+    return this.stat(file) !== undefined;
+  }
+
+  private stat(file: string): Stats | undefined {
+    return unlessInTheWay(() => lstatSync(this.place(file), { throwIfNoEntry: false }));
   }
 
   /** The real path of a name whose last part may be a link that is itself meant. */
@@ -128,13 +132,10 @@ export class UnitFolder {
     return `${this.tree.real(file.slice(0, slash))}/${file.slice(slash + 1)}`;
   }
 
-  private entries(folder: string): string[] {
-    const real = this.tree.real(folder);
-    return existsSync(real) ? readdirSync(real) : [];
-  }
-
   private text(file: string): string | undefined {
-    const path = this.tree.real(file);
-    return lstatSync(path, { throwIfNoEntry: false })?.isFile() === true ? readFileSync(path, "utf8") : undefined;
+    return unlessInTheWay(() => {
+      const path = this.tree.real(file);
+      return lstatSync(path, { throwIfNoEntry: false })?.isFile() === true ? readFileSync(path, "utf8") : undefined;
+    });
   }
 }

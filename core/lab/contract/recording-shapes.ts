@@ -126,6 +126,7 @@ const member = fields({
   raft: orNull(raft),
   impossible: ifThere(named(words, HOSTS_MAX)),
   spare: ifThere(truth),
+  expired: ifThere(amount),
 });
 const entry = fields({ index: amount, term: amount, operation: words, key: words, bytes: amount, at: amount });
 const fault = fields({ id: words, kind: words, host: words, to: words, amount, since: amount, text: words });

@@ -64,6 +64,8 @@ export interface MemberView {
   readonly raft: RaftView | null;
   /** faults that cannot be made here now, each with the reason; absent: all can */
   readonly impossible?: ImpossibleFaults;
+  /** how many of the certificates in its files had expired at the last glance; absent: none */
+  readonly expired?: number;
 }
 
 export type ImpossibleFaults = Readonly<Partial<Record<FaultKind, string>>>;

@@ -29,7 +29,7 @@ export interface FaultParts {
   readonly mail: Mail;
   readonly feed: ChangeFeed;
   note(what: Note): void;
-  /** files of a data-dir are not what they were */
+  /** files of a host are not what they were */
   filesChanged(): void;
 }
 
@@ -197,8 +197,8 @@ export class LabFaults implements FaultDesk {
   /** What a fault of files needs to be undone. @returns why something stays as it is; "" when nothing does */
   private mend(fault: ActiveFault): string {
     if (!this.files.has(fault.id)) return "";
-    this.parts.filesChanged();
     const left = this.files.undo(fault.id);
+    this.parts.filesChanged();
     if (left === "") this.reread(fault);
     return left;
   }

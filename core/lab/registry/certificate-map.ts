@@ -1,11 +1,13 @@
 /** The certificates of a host as they lie there now: who has signed each, found by its signature, and what it is for, known by its place. */
 import { X509Certificate } from "node:crypto";
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import type { HostFiles } from "../../hosts/shell/world.ts";
 import type { CertificateUse, HeldCertificate } from "../contract/kubernetes.ts";
 
 const K = "/etc/kubernetes";
 const ETCD = "/etc/etcd/pki";
+const FILE_BYTES_MAX = 1024 * 1024;
+const NOTHING = Buffer.alloc(0);
 
 const PLACES: Readonly<Record<CertificateUse, readonly string[]>> = {
   authority: [`${K}/pki/ca.crt`, `${K}/pki/etcd/ca.crt`, `${ETCD}/ca.crt`, `${K}/pki/front-proxy-ca.crt`],
@@ -23,11 +25,14 @@ const PLACES: Readonly<Record<CertificateUse, readonly string[]>> = {
   "kubelet-server": ["/var/lib/kubelet/pki/kubelet.crt"],
 };
 
+/** A kubelet signs its own, which nobody checks: at work, too, it expires unnoticed. */
+const CHECKED = Object.entries(PLACES).flatMap(([use, paths]) => (use === "kubelet-server" ? [] : paths));
+
 export function certificateMap(files: HostFiles): HeldCertificate[] {
   const found = Object.entries(PLACES).flatMap(([use, paths]) =>
     paths.flatMap((path) => {
-      const certificate = read(files, path);
-      return certificate === undefined ? [] : [{ use: use as CertificateUse, path, certificate }];
+      const held = heldAt(files, path);
+      return held === undefined ? [] : [{ use: use as CertificateUse, path, certificate: parsed(held) }];
     }),
   );
   const authorities = found.filter(({ use }) => use === "authority");
@@ -41,15 +46,51 @@ export function certificateMap(files: HostFiles): HeldCertificate[] {
   }));
 }
 
-/** @returns undefined: there is no such file; null: it holds no certificate */
-function read(files: HostFiles, path: string): X509Certificate | null | undefined {
-  let text: string | undefined;
+/** Asked again and again: a certificate is parsed only when its file has changed. */
+export class ExpiredCertificates {
+  private readonly known = new Map<string, { readonly held: Buffer; readonly endsAt: number }>();
+
+  constructor(private readonly files: HostFiles) {}
+
+  /** @param now wall ms */
+  count(now: number): number {
+    return CHECKED.filter((path) => this.endOf(path) < now).length;
+  }
+
+  private endOf(path: string): number {
+    const held = heldAt(this.files, path);
+    if (held === undefined) return Infinity;
+    const known = this.known.get(path);
+    if (known?.held.equals(held) === true) return known.endsAt;
+    const certificate = parsed(held);
+    const endsAt = certificate === null ? Infinity : Date.parse(certificate.validTo);
+    this.known.set(path, { held, endsAt });
+    return endsAt;
+  }
+}
+
+/** @returns what should be a certificate: the file, or what a kubeconfig has or names; undefined: there is no such file */
+function heldAt(files: HostFiles, path: string): Buffer | undefined {
+  const read = (name: string): Buffer | undefined => {
+    try {
+      const real = files.real(name);
+      const stat = statSync(real, { throwIfNoEntry: false });
+      // people can put anything there, and reading a pipe or gigabytes would hold the lab up
+      return stat?.isFile() === true ? (stat.size > FILE_BYTES_MAX ? NOTHING : readFileSync(real)) : undefined;
+    } catch {
+      return undefined;
+    }
+  };
+  const file = read(path);
+  if (file === undefined || path.endsWith(".crt")) return file;
+  const [, inline, value = ""] = /client-certificate(-data)?"?:\s*"?([^\s",]+)/.exec(file.toString()) ?? [];
+  return inline === undefined ? (read(value) ?? NOTHING) : Buffer.from(value, "base64");
+}
+
+function parsed(held: Buffer): X509Certificate | null {
   try {
-    text = readFileSync(files.real(path), "utf8");
-    if (path.endsWith(".crt")) return new X509Certificate(text);
-    const [, inline, value = ""] = /client-certificate(-data)?"?:\s*"?([^\s",]+)/.exec(text) ?? [];
-    return new X509Certificate(inline === undefined ? readFileSync(files.real(value)) : Buffer.from(value, "base64"));
+    return new X509Certificate(held);
   } catch {
-    return text === undefined ? undefined : null;
+    return null;
   }
 }

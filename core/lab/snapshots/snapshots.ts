@@ -195,7 +195,7 @@ export class Snapshots {
     const found: Known[] = [];
     for (const host of this.options.hosts()) {
       // stands in its unit's files: asked once, and not for each of its snapshots
-      const folder = host.memberRuns ? host.files.real(host.dataDirectory()) : undefined;
+      const folder = host.memberRuns ? host.findDataDirectory() : undefined;
       for (const file of await this.finder.find(host.files.root)) {
         const ofMember = file.kind === "database" && folder !== undefined && isBelow(folder, file.real) && !file.real.endsWith(".snap.db");
         const before = this.known.find((one) => one.file.real === file.real && one.file.bytes === file.bytes && one.file.at === file.at);

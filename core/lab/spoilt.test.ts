@@ -1,0 +1,105 @@
+/** Whatever root has done to the files of a host, its lab opens and starts, and lets somebody in to mend them. */
+import { cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join, relative, sep } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { nodeClock } from "../ground/platform/node/clock.ts";
+import { runScript } from "../hosts/shell/script-runner.ts";
+import { CapturingTerminal } from "../hosts/shell/terminal.ts";
+import type { LabShape } from "./contract/labs.ts";
+import { createLab, type Lab } from "./lab.ts";
+import { fakeMembers } from "./testing/fake-members.ts";
+
+const shape: LabShape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: true };
+/** SPOIL=each takes minutes: every path by itself, where otherwise all of one depth are spoilt at once. */
+const EACH = process.env["SPOIL"] === "each";
+/** Not on every host, and looked for all the same. */
+const ALSO = ["root/.kube", "var/lib/kubelet/pki", "var/spool/cron/crontabs", "run/systemd/transient"];
+
+const WAYS: Readonly<Record<string, (path: string) => void>> = {
+  "a file": (path) => writeFileSync(path, "a slip\n"),
+  "a folder": (path) => mkdirSync(path),
+  "a link to itself": (path) => symlinkSync(basename(path), path),
+};
+
+const base = mkdtempSync(join(tmpdir(), "quorum-spoilt-"));
+afterAll(() => rmSync(base, { recursive: true, force: true }));
+
+/** @param blocks how many of the first blocks of addresses are other labs': with more of them a lab moves, and its files are rewritten */
+const open = (folder: string, flavour: LabShape["flavour"], blocks: number): Promise<Lab> =>
+  createLab({
+    folder,
+    name: "lab",
+    members: 1,
+    otherBlocks: new Set(Array.from({ length: blocks }, (_, at) => at + 1)),
+    shape: { ...shape, flavour },
+    version: "0",
+    clock: nodeClock,
+    spawnMember: fakeMembers(true).spawn,
+    etcdProgram: "/nowhere/etcd",
+    programs: {},
+  });
+
+async function answerOf(lab: Lab): Promise<string> {
+  try {
+    lab.start();
+    lab.subscribe(() => undefined)();
+    await lab.snapshots.list();
+    await lab.execute("kubernetes.certificates", { host: "m1" });
+    const terminal = new CapturingTerminal();
+    await runScript("sleep 0.03; echo in", { world: lab.world, host: lab.machine("m1"), terminal }, new AbortController().signal);
+    return terminal.stdout.toString();
+  } finally {
+    await lab.close("discard");
+  }
+}
+
+describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line", (flavour) => {
+  const whole = join(base, flavour);
+  const rootOf = (folder: string): string => join(folder, "hosts", "m1");
+  let made: Promise<string[][]> | undefined;
+
+  async function groupsOfPaths(): Promise<string[][]> {
+    const lab = await open(whole, flavour, 40);
+    lab.start();
+    await expect.poll(() => lab.machine("m1").memberRuns).toBe(true);
+    await lab.close();
+    for (const folder of ALSO) mkdirSync(join(rootOf(whole), folder), { recursive: true });
+    const paths = readdirSync(rootOf(whole), { recursive: true, withFileTypes: true }).map((one) => relative(rootOf(whole), join(one.parentPath, one.name)));
+    expect(paths.length).toBeGreaterThan(50);
+    return EACH ? paths.map((path) => [path]) : [1, 2, 3, 4, 5].map((depth) => paths.filter((path) => path.split(sep).length === depth));
+  }
+
+  it.each(Object.keys(WAYS))("with %s in the place of anything, which stays there", { timeout: 900_000 }, async (way) => {
+    const problems: string[] = [];
+    for (const paths of await (made ??= groupsOfPaths())) {
+      const folder = mkdtempSync(join(base, "copy-"));
+      cpSync(whole, folder, { recursive: true, verbatimSymlinks: true });
+      for (const path of paths.map((one) => join(rootOf(folder), one))) {
+        rmSync(path, { recursive: true });
+        WAYS[way]!(path);
+      }
+      const slip = paths.includes(join("root", ".kube")) ? join(rootOf(folder), "root", ".kube") : undefined;
+      const before = slip && lstatSync(slip).mode;
+      const answer = await open(folder, flavour, 45)
+        .then(answerOf)
+        .catch((error: unknown) => (error as Error).stack);
+      if (answer !== "in\n") problems.push(`${paths[0]}: ${answer}`);
+      expect(slip && lstatSync(slip).mode).toBe(before);
+      rmSync(folder, { recursive: true });
+    }
+    expect(problems).toEqual([]);
+  });
+});
+
+it("snapshots are looked for while the unit of a running member is half edited", async () => {
+  const lab = await open(join(base, "edited"), "systemd", 40);
+  try {
+    lab.start();
+    await expect.poll(() => lab.machine("m1").memberRuns).toBe(true);
+    writeFileSync(lab.machine("m1").files.real("/etc/systemd/system/etcd.service"), "[Service\n");
+    expect(await lab.snapshots.list()).toMatchObject({ snapshots: [] });
+  } finally {
+    await lab.close("discard");
+  }
+});

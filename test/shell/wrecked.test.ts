@@ -1,0 +1,44 @@
+/** Root may do anything to the files of a running host: its programs fail as they would at work, and the lab goes on. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { missing, needs, start } from "./quorum-lab.ts";
+
+const SCRIPT = `
+running() { crictl ps -q --name "$1" | grep -q .; }
+until running etcd && running kube-scheduler; do sleep 0.2; done
+
+# as people make room on a full disk; a container that ends has words to say
+rm -rf /var/log/*
+crictl logs "$(crictl ps -q --name etcd)" > /dev/null 2>&1; echo "logs are read: $?"
+crictl stop "$(crictl ps -q --name etcd)" > /dev/null
+until running etcd && grep -qrs "ready to serve" /var/log/pods; do sleep 0.2; done
+ls /var/log/containers | grep -c ^etcd-
+
+rm -rf /var/log; touch /var/log
+crictl stop "$(crictl ps -q --name kube-scheduler)" > /dev/null
+until journalctl -u kubelet | grep -q 'kube-scheduler.*CreateContainerError.*/var/log/pods'; do sleep 0.2; done
+echo "the kubelet says why"
+
+rm -rf /etc; touch /etc
+while running etcd; do sleep 0.2; done
+echo "no manifests, no pods"
+rm -rf /*
+echo alive
+`;
+
+describe.skipIf(missing.length > 0)(`a host whose files are wrecked${needs}`, () => {
+  const labs = mkdtempSync(join(tmpdir(), "quorum-lab-wrecked-"));
+  afterAll(() => rmSync(labs, { recursive: true, force: true }));
+  const run = (...args: string[]) => start([...args, "--labs", labs]).finished;
+
+  it("loses logs and pods, while its lab goes on and opens again", async () => {
+    expect(await run("lab", "create", "one", "--template", "kubeadm", "--members", "1")).toMatchObject({ code: 0 });
+    expect(await run("sh", "--lab", "one", "-c", SCRIPT)).toMatchObject({
+      code: 0,
+      out: "logs are read: 0\n1\nthe kubelet says why\nno manifests, no pods\nalive\n",
+    });
+    expect(await run("sh", "--lab", "one", "-c", "cat /etc/hostname")).toMatchObject({ code: 0, out: "m1\n" });
+  });
+});
