@@ -2,7 +2,7 @@
 import type { DisconnectReason } from "../../core/lab/contract/protocol.ts";
 import type { LabState, MemberView } from "../../core/lab/contract/state.ts";
 import { text } from "../text/index.ts";
-import { troubleOf } from "./control-plane.ts";
+import { type Trouble, troubleOf } from "./control-plane.ts";
 import { clock } from "./format.ts";
 import { isLive } from "./member-look.ts";
 
@@ -61,6 +61,13 @@ function largestGroup(names: readonly string[], state: LabState): readonly strin
   return groups.reduce((best, group) => (group.length > best.length ? group : best), [] as string[]);
 }
 
+/** Connections that stand outlive their certificates: all may look well until somebody connects anew. Which ones is left to be found. */
+function expiryOf(members: readonly MemberView[]): Trouble | undefined {
+  const certificates = members.reduce((sum, { expired = 0 }) => sum + expired, 0);
+  const hosts = members.flatMap(({ host, expired }) => (expired === undefined ? [] : host));
+  return certificates === 0 ? undefined : { words: text.sentence.expired(certificates, hosts), tone: "warn" };
+}
+
 export function sentenceOf(state: LabState | null, connected: boolean, reason: DisconnectReason, seenAt: number): Sentence {
   const t = text.sentence;
   if (!connected) {
@@ -75,6 +82,7 @@ export function sentenceOf(state: LabState | null, connected: boolean, reason: D
   if (standing.members === 0 && state.services.some(({ name }) => name === "kubelet"))
     return { first: t.bareKubeadm, rest: t.bareKubeadmRest(state.members.length), tone: "plain" };
   if (standing.members === 0) return { first: t.bare, rest: t.bareRest(state.members.length), tone: "plain" };
+  const expiry = expiryOf(state.members);
   if (standing.leader !== null) {
     const raft = standing.leader.raft;
     // a majority of one needs no messages
@@ -85,7 +93,7 @@ export function sentenceOf(state: LabState | null, connected: boolean, reason: D
     const term = raft?.term ?? 0;
     const leads = full === undefined ? t.leads(standing.leader.host, term) : t.readOnly(standing.leader.host, term, full.host);
     const whole = standing.serving === standing.members && full === undefined;
-    const trouble = full === undefined ? troubleOf(state.services) : undefined;
+    const trouble = full === undefined ? (troubleOf(state.services) ?? expiry) : undefined;
     if (trouble !== undefined)
       return {
         first: t.serve(standing.serving, standing.members),
@@ -95,6 +103,7 @@ export function sentenceOf(state: LabState | null, connected: boolean, reason: D
     return { first: t.serve(standing.serving, standing.members), rest: `${leads} ${t.spare(spare)}`, tone: whole ? "good" : "warn" };
   }
   const names = standing.running.map((member) => member.host);
+  if (expiry !== undefined && names.length >= standing.majority) return { first: t.noLeader, rest: t.noLeaderExpired(expiry.words), tone: "warn" };
   const coming = state.members.filter((member) => member.process === "starting" || (member.process === "running" && member.raft === null)).length;
   if (standing.term <= 1 && names.length + coming >= standing.majority) {
     return { first: t.starting, rest: t.startingRest(names.length, standing.members), tone: "plain" };

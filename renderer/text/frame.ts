@@ -41,6 +41,8 @@ export const frameText = {
     apiserverDown: (down: readonly string[], up: readonly string[], balanced: boolean) =>
       `The API server is down on ${list(down)}; it runs on ${list(up)}${balanced ? ", behind the load balancer" : ""}.`,
     partDown: (part: PartName, hosts: readonly string[]) => `The ${PART_WORDS[part]} is down on ${list(hosts)}.`,
+    expired: (certificates: number, hosts: readonly string[]) =>
+      `${certificates === 1 ? "A certificate has" : `${count(certificates)} certificates have`} expired on ${list(hosts)}.`,
     starting: "The cluster starts.",
     startingRest: (running: number, all: number) => `${running} of ${all} members run; the first election follows.`,
     serve: (serving: number, all: number) => `${serving} of ${plural(all, "member")} ${serving === 1 ? "serves" : "serve"}.`,
@@ -52,6 +54,7 @@ export const frameText = {
     byHandRest: (leader: string, term: number) => `${leader} leads term ${term}; writes and reads wait until you let their messages go.`,
     noLeader: "No leader.",
     noLeaderRest: (names: readonly string[], term: number) => `${list(names)} can elect one, term ${term} so far; writes wait until then.`,
+    noLeaderExpired: (expired: string) => `${expired} Writes wait until a majority can reach each other.`,
     fewFollow: (host: string, term: number, followers: number, majority: number) =>
       `${host} was elected in term ${term}, and ${followers} of the ${majority} members that a majority takes follow it; writes wait.`,
     cutOff: "No leader.",

@@ -58,6 +58,17 @@ describe("what stands beside every view", () => {
     expect(without(/./)).toContain("No API server runs");
   });
 
+  test("the sentence tells of expired certificates, though all members serve, and where they cannot elect", () => {
+    const expiring = (state: LabState, counts: Readonly<Record<string, number>>): string =>
+      say({ ...state, members: state.members.map((one) => (one.host in counts ? { ...one, expired: counts[one.host]! } : one)) });
+    expect(expiring(base, { m2: 1 })).toMatch(/^warn: 5 of 5 members serve. A certificate has expired on m2. In etcd m\d leads/);
+    expect(expiring(base, { m1: 3, m4: 1 })).toContain("4 certificates have expired on m1 and m4.");
+    const all = (change: { process?: ProcessState; raft?: Partial<RaftView> }): LabState =>
+      withMembers(Object.fromEntries(base.members.map(({ host }) => [host, change])));
+    expect(expiring(all({ raft: { role: "pre-candidate", lead: "" } }), { m1: 1 })).toMatch(/^warn: No leader. A certificate has expired on m1. Writes wait/);
+    expect(expiring(all({ process: "killed" }), { m1: 1 })).toContain("No member runs.");
+  });
+
   test("cuts that belong together are one fault to read and to undo", () => {
     const hosts = ["m1", "m2", "m3", "m4"];
     const both = (a: string, b: string): ActiveFault[] => [cut(a, b), cut(b, a)];
