@@ -14,7 +14,7 @@ import { FIRST_ACCOUNTS } from "./shell/accounts.ts";
 import { replaceFile } from "../ground/platform/node/replace-file.ts";
 import { CONFIG_PATH, DEFAULT_CONFIG } from "../programs/openssl/config.ts";
 import { chmodSync, existsSync, mkdirSync } from "../ground/platform/rights/fs.ts";
-import { unlessInTheWay } from "./files/in-the-way.ts";
+import { unlessInTheWay } from "../ground/platform/node/in-the-way.ts";
 
 export const UNIT_FOLDER = "/etc/systemd/system";
 const ETCD_UNIT = `${UNIT_FOLDER}/etcd.service`;

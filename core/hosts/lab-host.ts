@@ -39,6 +39,7 @@ import type { Owners } from "../ground/platform/rights/owners.ts";
 import { openOwners } from "./files/host-owners.ts";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../ground/platform/etcd-versions.ts";
 import { pause } from "../ground/platform/pause.ts";
+import { isInTheWay, unlessInTheWay } from "../ground/platform/node/in-the-way.ts";
 import { BANNER, KERNEL, kernelSays } from "./shell/kernel/log.ts";
 import type { ProcFolder } from "./shell/kernel/proc-folder.ts";
 import { setUpKernel } from "./shell/kernel/settings.ts";
@@ -47,7 +48,6 @@ import { CutLinks } from "./cut-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
 import { HostParts } from "./control-plane/host-parts.ts";
 import type { PartName } from "../lab/contract/parts.ts";
-import { isInTheWay, unlessInTheWay } from "./files/in-the-way.ts";
 
 /** For each program of a host that is shut down: etcd serves its watches for up to 7 s. */
 export const SHUTDOWN_GRACE_MS = 10_000;

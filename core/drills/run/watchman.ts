@@ -3,11 +3,11 @@ import { createHash } from "node:crypto";
 import { type Dirent, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import { statAt } from "../../ground/platform/node/in-the-way.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { HostPath } from "../format/drill.ts";
 import { type Danger, DangerWatch, type HostSight, type Sight } from "./dangers.ts";
 import { hexId, type LabEyes } from "./lab-eyes.ts";
-import { statAt } from "../../hosts/files/in-the-way.ts";
 
 const LOOK_MS = 700;
 const ASK_MS = 600;

@@ -2,9 +2,9 @@
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Clock } from "../../ground/platform/clock.ts";
+import { isInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { ContainerLogLine } from "../shell/containers.ts";
 import { LineCutter } from "../units/lines.ts";
-import { isInTheWay } from "../files/in-the-way.ts";
 
 const FILE_BYTES_MAX = 2 * 1024 * 1024;
 const OLD_FILES_MAX = 2;

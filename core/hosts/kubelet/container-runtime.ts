@@ -7,6 +7,7 @@ import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { lstatSync, symlinkSync } from "../../ground/platform/node/links.ts";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import { isInTheWay, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { ContainerError } from "../shell/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
@@ -15,7 +16,6 @@ import { environmentOf, type Image } from "./images.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { PretendedProcess } from "./pretended-process.ts";
 import type { ContainerSpec, StaticPod } from "./static-pod.ts";
-import { isInTheWay, unlessInTheWay } from "../files/in-the-way.ts";
 
 const LAYERS = "/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots";
 const POD_LOGS = "/var/log/pods";

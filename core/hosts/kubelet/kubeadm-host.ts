@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
+import { unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { ShellWorld } from "../shell/world.ts";
 import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-launch.ts";
 import type { HostTree } from "../files/host-tree.ts";
@@ -16,7 +17,6 @@ import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { probeFrom } from "./probe-call.ts";
 import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
 import { watchFolder } from "./watch-folder.ts";
-import { unlessInTheWay } from "../files/in-the-way.ts";
 
 /** How long a start or a stop is waited for. */
 const WAIT_MS = 45_000;

@@ -4,13 +4,13 @@ import { posix } from "node:path";
 import type { HostFiles } from "../shell/world.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
 import { KUBERNETES_VERSION, kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
+import { unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import { KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_KUBECONFIG, kubeletConfig, kubeletFlags } from "../../programs/kubeadm/files/kubelet.ts";
 import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../../programs/kubeadm/files/manifests.ts";
 import type { MemberPlan } from "../member/member-files.ts";
 import { archiveOf, SOURCES } from "../shell/packages.ts";
 import { preparedPlan } from "./prepared-plan.ts";
-import { unlessInTheWay } from "../files/in-the-way.ts";
 
 const UNIT = "/usr/lib/systemd/system/kubelet.service";
 const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";

@@ -16,6 +16,7 @@ import { podNetwork } from "./pod-network.ts";
 import { type KubeletSettings, kubeletSettings } from "./settings.ts";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
+import { isInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { ContainerDesk } from "../shell/containers.ts";
 import type { ShellWorld } from "../shell/world.ts";
 import type { FileTree } from "../files/host-tree.ts";
@@ -30,7 +31,6 @@ import { PodStatuses } from "./pod-status.ts";
 import { PodWorker } from "./pod-worker.ts";
 import type { ProbeCall } from "./prober.ts";
 import { fullName, type StaticPod } from "./static-pod.ts";
-import { isInTheWay } from "../files/in-the-way.ts";
 
 export interface KubeletOptions {
   readonly host: string;

@@ -5,10 +5,10 @@
  */
 import { readFileSync, type Stats } from "node:fs";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import { namesAt, statAt } from "../../ground/platform/node/in-the-way.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Klog } from "./klog.ts";
 import { fullName, ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
-import { namesAt, statAt } from "../files/in-the-way.ts";
 
 /** fileCheckFrequency */
 const RESCAN_MS = 20_000;

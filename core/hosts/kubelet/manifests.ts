@@ -3,13 +3,13 @@
  * again at once. It goes to /etc/kubernetes, not to /tmp, which a reboot empties, nor beside itself, where the kubelet reads every file.
  */
 import { existsSync, readFileSync, renameSync } from "node:fs";
+import { statAt } from "../../ground/platform/node/in-the-way.ts";
 import { KUBELET_CONFIG } from "../../programs/kubeadm/files/kubelet.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { ManifestPlaces } from "../shell/containers.ts";
 import { UnitError } from "../shell/world.ts";
 import { folderIn, readConfig } from "./settings.ts";
-import { statAt } from "../files/in-the-way.ts";
 
 export class Manifests {
   constructor(

@@ -2,10 +2,10 @@
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { posix } from "node:path";
+import { isInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Mount } from "./mounted-tree.ts";
 import type { ContainerSpec, StaticPod, VolumeSpec } from "./static-pod.ts";
-import { isInTheWay } from "../files/in-the-way.ts";
 
 /** A volume that cannot be had: the pod waits for it. */
 export class VolumeError extends Error {

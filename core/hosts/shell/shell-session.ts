@@ -19,8 +19,8 @@ import type { ShellTerminal } from "./terminal.ts";
 import type { ShellHost, ShellWorld } from "./world.ts";
 import { existsSync, readdirSync } from "../../ground/platform/rights/fs.ts";
 import { ROOT, type User } from "../../ground/platform/rights/user.ts";
+import { unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { userVariables } from "./accounts.ts";
-import { unlessInTheWay } from "../files/in-the-way.ts";
 
 export interface ShellSessionOptions {
   readonly world: ShellWorld;

@@ -9,8 +9,8 @@ import { CrontabError, type CronJob, parseCrontab } from "../../ground/schedule/
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "./service-runner.ts";
 import type { User } from "../../ground/platform/rights/user.ts";
+import { namesAt, statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { Accounts } from "../shell/accounts.ts";
-import { namesAt, statAt, unlessInTheWay } from "../files/in-the-way.ts";
 
 export interface CronPlace {
   readonly tree: HostTree;

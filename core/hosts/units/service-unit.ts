@@ -8,8 +8,8 @@ import type { RunningService, ServiceEnd } from "./service-runner.ts";
 import { type ExecLine, expandWords, parseEnvironmentFile, parseUnit, type UnitFile } from "./unit-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
 import { ROOT } from "../../ground/platform/rights/user.ts";
+import { statAt } from "../../ground/platform/node/in-the-way.ts";
 import { type FailedStep, prepareUser } from "./unit-user.ts";
-import { statAt } from "../files/in-the-way.ts";
 
 /** A start returns at the latest after this long; a member that has no quorum goes on trying. */
 const START_WAIT_MS = 15_000;

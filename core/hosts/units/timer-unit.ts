@@ -1,13 +1,13 @@
 /** One timer of a host: it waits for its next moment and then starts its unit (systemd.timer(5)). */
 import { mkdirSync, utimesSync, writeFileSync } from "node:fs";
 import type { Timer } from "../../ground/platform/clock.ts";
+import { statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { nextTime } from "../../ground/schedule/calendar.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../shell/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
 import { ServiceUnit } from "./service-unit.ts";
 import { parseTimer, type TimerFile } from "./timer-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
-import { statAt, unlessInTheWay } from "../files/in-the-way.ts";
 
 const STAMPS = "/var/lib/systemd/timers";
 /** timers of the platform end at 2^31 ms, and wall clocks jump: it looks again after this long */

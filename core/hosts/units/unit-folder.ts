@@ -4,8 +4,8 @@
  */
 import { mkdirSync, readFileSync, rmSync, type Stats } from "node:fs";
 import { lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
+import { namesAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { HostTree } from "../files/host-tree.ts";
-import { namesAt, unlessInTheWay } from "../files/in-the-way.ts";
 
 const OWN = "/etc/systemd/system";
 const VENDOR = "/usr/lib/systemd/system";

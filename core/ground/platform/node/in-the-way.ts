@@ -1,5 +1,5 @@
 /**
- * People are root on their hosts, and a slip such as `cp admin.conf ~/.kube` leaves a file where a folder belongs. Programs that need the place
+ * People are root on the hosts of a lab, and a slip such as `cp admin.conf ~/.kube` leaves a file where a folder belongs. Programs that need the place
  * say so. What the lab does there unasked is left undone: a lab that does not open cannot be mended.
  */
 import { readdirSync, type Stats, statSync } from "node:fs";
