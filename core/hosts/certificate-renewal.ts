@@ -10,6 +10,7 @@ import { replaceFile } from "../ground/platform/node/replace-file.ts";
 import { unlessInTheWay } from "../ground/platform/node/in-the-way.ts";
 import { Authority, validity } from "../ground/tls/authority.ts";
 import { datedCopy } from "../ground/tls/dated-copy.ts";
+import { signerOf } from "../ground/tls/signed.ts";
 import { AUTHORITY_DAYS, HOST_DAYS } from "./member/lab-pki.ts";
 import type { HostFiles, JournalDesk } from "./shell/world.ts";
 
@@ -74,8 +75,9 @@ function renewAuthority(path: string, known: readonly Authority[], now: number):
     const certificate = new X509Certificate(readFileSync(file));
     if (known.some((one) => one.issued(certificate))) return [];
     if (!certificate.checkPrivateKey(createPrivateKey(key)) || !certificate.verify(certificate.publicKey)) return [];
+    signerOf(createPrivateKey(key));
   } catch {
-    // no certificate or no key: whoever needs it says so
+    // no certificate, no key, or one of a kind that signs nothing here: whoever needs it says so
     return [];
   }
   replace(file, (text) => (endsSoon(new X509Certificate(text), now) ? again(text, text, key, AUTHORITY_DAYS, now) : text), now);
