@@ -100,8 +100,16 @@ describe.skipIf(chromiumPath === undefined)("presenting in Chromium (apt-get ins
     await page.keyboard.type("etcdctl put linked/key 1 # m2, revision 3\n");
     const rows = page.locator(".xterm-rows").first();
     await rows.getByText("OK").first().waitFor();
-    await page.keyboard.press("Control+Shift+O");
-    await page.getByRole("menuitem", { name: "Show key linked/key" }).waitFor();
+    // a key is known from the log, which the window takes in late while no view shows it, and a menu stays as it was opened
+    await expect
+      .poll(async () => {
+        if (await page.getByRole("menu").isVisible()) await page.keyboard.press("Escape");
+        await page.getByRole("menu").waitFor({ state: "hidden" });
+        await page.keyboard.press("Control+Shift+O");
+        await page.getByRole("menu").waitFor();
+        return page.getByRole("menuitem", { name: "Show key linked/key" }).count();
+      })
+      .toBe(1);
     await page.getByRole("menuitem", { name: "Show the keys as of revision 3" }).click();
     await page.getByTestId("keys-at").getByText("as of revision 3").waitFor();
     await page.getByRole("button", { name: "Show now" }).click();
