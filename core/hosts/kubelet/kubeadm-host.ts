@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
-import { unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { ShellWorld } from "../shell/world.ts";
 import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-launch.ts";
 import type { HostTree } from "../files/host-tree.ts";
@@ -86,11 +85,11 @@ export class KubeadmHost {
 
   /** Where the manifest leads etcd to, as the host sees it. */
   dataDirectory(): string {
-    const led = unlessInTheWay(() => {
-      const found = this.member();
-      return found?.tree.real(dataDirectoryOf(found.command.slice(1), found.env, found.tree, "/"));
-    });
-    return led === undefined ? "/var/lib/etcd" : this.options.tree.shown(led);
+    const found = this.member();
+    if (found === undefined) return "/var/lib/etcd";
+    const { tree } = this.options;
+    const inside = dataDirectoryOf(found.command.slice(1), found.env, found.tree, "/");
+    return tree.shown(found.tree.real(inside));
   }
 
   /** @throws UnitError where nobody would see it */
