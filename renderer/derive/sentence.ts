@@ -103,7 +103,6 @@ export function sentenceOf(state: LabState | null, connected: boolean, reason: D
     return { first: t.serve(standing.serving, standing.members), rest: `${leads} ${t.spare(spare)}`, tone: whole ? "good" : "warn" };
   }
   const names = standing.running.map((member) => member.host);
-  if (expiry !== undefined && names.length >= standing.majority) return { first: t.noLeader, rest: t.noLeaderExpired(expiry.words), tone: "warn" };
   const coming = state.members.filter((member) => member.process === "starting" || (member.process === "running" && member.raft === null)).length;
   if (standing.term <= 1 && names.length + coming >= standing.majority) {
     return { first: t.starting, rest: t.startingRest(names.length, standing.members), tone: "plain" };
@@ -118,5 +117,5 @@ export function sentenceOf(state: LabState | null, connected: boolean, reason: D
     return { first: t.noLeader, rest: t.fewFollow(claimant.host, standing.term, standing.followingVoters, standing.majority), tone: "warn" };
   return able.length < standing.majority
     ? { first: t.cutOff, rest: t.cutOffRest(names, standing.majority), tone: "bad" }
-    : { first: t.noLeader, rest: t.noLeaderRest(able, standing.term), tone: "warn" };
+    : { first: t.noLeader, rest: expiry === undefined ? t.noLeaderRest(able, standing.term) : t.noLeaderExpired(expiry.words), tone: "warn" };
 }

@@ -66,6 +66,10 @@ describe("what stands beside every view", () => {
     const all = (change: { process?: ProcessState; raft?: Partial<RaftView> }): LabState =>
       withMembers(Object.fromEntries(base.members.map(({ host }) => [host, change])));
     expect(expiring(all({ raft: { role: "pre-candidate", lead: "" } }), { m1: 1 })).toMatch(/^warn: No leader. A certificate has expired on m1. Writes wait/);
+    const cuts = base.members.flatMap((one) => base.members.flatMap((other) => (one === other ? [] : cut(one.host, other.host))));
+    const apart = { ...all({ raft: { role: "pre-candidate", lead: "" } }), faults: cuts };
+    expect(expiring(apart, { m1: 1 })).toMatch(/^bad: No leader. .* have found each other/);
+    expect(expiring(all({ raft: { role: "follower", lead: "", term: 1 } }), { m1: 1 })).toContain("The cluster starts.");
     expect(expiring(all({ process: "killed" }), { m1: 1 })).toContain("No member runs.");
   });
 
