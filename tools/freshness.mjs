@@ -10,9 +10,9 @@ export const manifest = JSON.parse(readFileSync(join(project, "package.json"), "
 const SOURCES = ["core", "electron", "renderer", "resources", "tools", "package.json", "package-lock.json"];
 const stamp = join(dist, ".stamp");
 
-/** A fingerprint of names, sizes and times of all sources: cheap, and any edit changes it. Code caches are good for one V8 alone. */
+/** A fingerprint of names, sizes and times of all sources: cheap, and any edit changes it. Code caches are good for one build of node alone. */
 function fingerprint() {
-  const hash = createHash("sha256").update(`${process.versions.v8} ${process.arch}\n`);
+  const hash = createHash("sha256").update(`${process.version} ${statSync(process.execPath).size}\n`);
   const note = (name) => {
     const info = statSync(project + name, { throwIfNoEntry: false });
     if (info?.isDirectory()) visit(name);

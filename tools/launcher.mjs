@@ -2,11 +2,12 @@
  * The text of dist/bin/NAME. It starts the program whose code lies in ../lib as one script, with what V8 made of that script when
  * the program was built (tools/code-cache.mjs) beside it: a start then neither parses nor compiles what every start uses.
  *
- * A cache is taken only where it was made of these very bytes (two checksums, ours) by this V8 under these flags (V8's own
- * check); else it is as if it were not there. It has the trust of the program itself and lies where the program lies.
+ * A cache is taken only where it was made of these very bytes (two checksums, ours) by this very node under these flags; else it is as if it
+ * were not there. V8's own check lets the cache of another build of its version pass, and crashes on it: builds are told apart by the size of
+ * node's file. A cache has the trust of the program itself and lies where the program lies.
  */
 
-/** Bytes before V8's data in a cache: "QLCC", CRC-32 of the script, CRC-32 of the data, four spare ones (V8 wants eight's multiple). */
+/** Bytes before V8's data in a cache: "QLCC", CRC-32 of the script, CRC-32 of the data, size of node's file. V8 wants eight's multiple. */
 export const CACHE_HEAD_BYTES = 16;
 
 /**
@@ -30,7 +31,7 @@ const firstLines = (nodeFlags) => `#!/bin/sh
  */
 export function launcherText(name, { parts = [], signals = false, ownAuthorities = false, calls, keeps = false, exports = [] } = {}) {
   return `${exports.length > 0 ? "" : firstLines(ownAuthorities ? "--use-openssl-ca " : "")}"use strict";
-${signals ? NOTING : ""}const { readFileSync } = require("node:fs");
+${signals ? NOTING : ""}const { readFileSync, statSync } = require("node:fs");
 const { dirname, join } = require("node:path");
 const { Script } = require("node:vm");
 const { crc32 } = require("node:zlib");
@@ -38,13 +39,14 @@ const { crc32 } = require("node:zlib");
 const lib = join(dirname(__dirname), "lib");
 const home = ${keeps ? 'require("node:fs").realpathSync(lib)' : "lib"};
 const parts = new Map(${JSON.stringify(parts.map((part) => [part, null]))});
+const build = () => statSync(process.execPath).size >>> 0;
 
 function cacheOf(name, source) {
   try {
     const bytes = readFileSync(join(lib, name + ".cache"));
     const data = bytes.subarray(${CACHE_HEAD_BYTES});
     const fits = bytes.latin1Slice(0, 4) === "QLCC" && bytes.readUInt32LE(4) === crc32(source) && bytes.readUInt32LE(8) === crc32(data);
-    return fits ? data : undefined;
+    return fits && bytes.readUInt32LE(12) === build() ? data : undefined;
   } catch {
     return undefined; // it is only for speed: whatever is the matter with it, the program runs
   }
@@ -81,6 +83,7 @@ const KEEPING = `  const keep = () => {
     head.write("QLCC");
     head.writeUInt32LE(crc32(source), 4);
     head.writeUInt32LE(crc32(data), 8);
+    head.writeUInt32LE(build(), 12);
     const path = join(lib, name + ".cache");
     writeFileSync(path + "." + process.pid, Buffer.concat([head, data]));
     renameSync(path + "." + process.pid, path);

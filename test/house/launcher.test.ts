@@ -92,6 +92,13 @@ describe("a program's code cache", () => {
     expect(run()).toBe("two");
   });
 
+  test("of another build of node is ignored, though V8 would take it", () => {
+    make(says("one"));
+    swapSource(says("two"));
+    write("other-node.cjs", "process.execPath = __filename;");
+    expect(run(undefined, { nodeArgs: ["--require", join(folder, "other-node.cjs")] })).toBe("two");
+  });
+
   test("that is damaged anywhere is ignored", () => {
     make(says("one"));
     const whole = readFileSync(cache());
