@@ -39,6 +39,8 @@ describe.skipIf(chromiumPath === undefined)("rewinding in Chromium (apt-get inst
     window = await RecordedWindow.open(browser, { live: false, now: () => at });
     ({ page } = window);
     const { lab } = window;
+    // the past shows a host's newest terminal, which is not to be the window's own
+    await expect.poll(() => lab.executed).toContain("terminal.open");
     const { id } = (await lab.execute("terminal.open", { host: "m1", columns: 80, rows: 10 })) as { id: string };
     for (let step = 1; step <= PAST_MS / STEP_MS; step++) {
       at = began + step * STEP_MS;
