@@ -17,10 +17,15 @@ const READERS = [
 ] as const;
 const WRITERS = [
   "echo new > f; echo new > out/a; touch out/b; mkdir out/c; cp /etc/hostname out/d; mv /etc/hostname out/e; tee out/g < /dev/null; truncate -s 0 out/secret",
+  'echo 1 | tee g > h; cp -P f g.bak; sed -i.bak s/1/2/ g; sed -i"out/*" s/1/2/ h; sed -i"$(readlink out)/*" s/1/2/ g',
+  "mkdir -p s/out; echo 1 | tee s/r > s/out/b; mkdir t; cp -P out t; cp -P f t/r; rsync -a --delete s/ t; cp -P f b.db.part; etcdctl snapshot save b.db",
   "sed -i s/o/x/ out/secret; tar -cf t.tar -C /etc hosts; tar -xf t.tar -C out; split /etc/hosts out/h; mktemp out/XXXX; dd if=/etc/hosts of=out/i",
   "yq -i .a=1 f; unlink out/secret; openssl base64 -in /etc/hosts -out out/j",
   "chmod -R 777 out/; find -L . -name 'secret' -delete; find out/ -delete; rm -rf out/sub out/* out/",
 ] as const;
+/** After them the host's own file is gone. */
+const KUBECTL = `echo '{current-context: c, contexts: [{name: c, context: {cluster: c}}], clusters: [{name: c, cluster: {server: "https://m1", certificate-authority: f}}]}' > k
+kubectl --kubeconfig k get nodes`;
 
 describe.skipIf(missing.length > 0)(`a link that leads out${needs}`, { timeout: 90_000 }, () => {
   it.each([
@@ -33,9 +38,10 @@ describe.skipIf(missing.length > 0)(`a link that leads out${needs}`, { timeout: 
       for (const name of ["secret", "sub/secret"]) writeFileSync(join(outside, name), `${SECRET}\n`);
       // the host has a folder of that name too, so that there is something to follow
       const own = `mkdir -p ${outside}/sub; echo inside | tee ${outside}/secret > ${outside}/sub/secret`;
-      const lines = [own, `ln -s ${start}${outside} out; ln -s ${start}${outside}/secret f`, "cat f", ...READERS, ...WRITERS];
+      const lines = [own, `ln -s ${start}${outside} out; ln -s ${start}${outside}/secret f`, "cat f", ...READERS, ...WRITERS, KUBECTL];
       const { out, err } = await sh(`${lines.join("\n")}\n`, "--members", "1");
       expect(out).toMatch(/^inside\n/);
+      expect(err).toContain("unable to read certificate-authority f");
       expect(out + err).not.toContain(SECRET);
       expect(readdirSync(outside, { recursive: true }).map(String).sort()).toEqual(["secret", "sub", "sub/secret"]);
       for (const name of ["secret", "sub/secret"]) expect(readFileSync(join(outside, name), "utf8")).toBe(`${SECRET}\n`);

@@ -11,8 +11,9 @@ import type { Pattern } from "./pattern.ts";
 import type { Current } from "./place.ts";
 import { type Substitution, substituted } from "./substitution.ts";
 import { visible } from "./visible.ts";
-import { join, posix } from "node:path";
-import { lstatSync } from "../../ground/platform/rights/fs.ts";
+import { dirname, posix } from "node:path";
+import { storedPath } from "../../ground/platform/node/file-names.ts";
+import { unfollowed } from "../unfollowed.ts";
 
 /** After so many jumps others get their turn: a script may go round for ever. */
 const JUMPS_AT_ONCE = 10_000;
@@ -132,9 +133,10 @@ export class Machine implements Current {
     this.finishFile();
     if (this.options.inPlace !== undefined) {
       const path = this.io.path(name);
-      const own = join(this.io.path(posix.dirname(name)), posix.basename(name));
-      const replacesLink = !this.options.followsLinks && lstatSync(own, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-      this.edited = new EditedFile(path, replacesLink ? own : path, this.options.end);
+      const own = this.options.followsLinks ? path : unfollowed(this.io, name);
+      const beside = (other: string): string =>
+        other.includes("/") ? unfollowed(this.io, posix.join(posix.dirname(name), other)) : storedPath(dirname(own), other);
+      this.edited = new EditedFile(path, own, beside, this.options.end);
     }
     if (this.number > 0) for (const { place } of this.script.commands) place?.reset();
     this.number = 0;

@@ -1,12 +1,12 @@
 /** Where lines go: the standard output, files of `w`, and files that are changed in place. */
 import { writeWhole } from "../text/write-whole.ts";
 import { randomBytes } from "node:crypto";
-import { basename, dirname, join } from "node:path";
+import { basename } from "node:path";
 import type { ProgramIo, ProgramOutput } from "../program.ts";
 import { fileError } from "../../ground/platform/system-words.ts";
 import { TextOutput } from "../text/output.ts";
 import { SedError } from "./errors.ts";
-import { chmodSync, closeSync, copyFileSync, keepOwner, openSync, renameSync, statSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
+import { chmodSync, closeSync, keepOwner, openSync, renameSync, rmSync, statSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
 
 /** An output that knows whether its last line still lacks its end. */
 export class LineOutput {
@@ -83,10 +83,11 @@ export class EditedFile {
   readonly output: LineOutput;
   private readonly parts: Buffer[] = [];
 
-  /** @param source what is read @param path where the new file goes: a link there is replaced */
+  /** @param source what is read @param path where the new file goes: a link there is replaced @param beside the real path of a name seen from there */
   constructor(
     private readonly source: string,
     private readonly path: string,
+    private readonly beside: (name: string) => string,
     end: string,
   ) {
     this.output = new LineOutput({ isTerminal: false, write: (data) => void this.parts.push(Buffer.from(data as Buffer)) }, end);
@@ -98,11 +99,17 @@ export class EditedFile {
     const { source, path } = this;
     const name = basename(path);
     const copy = suffix.includes("*") ? suffix.replaceAll("*", name) : name + suffix;
-    if (suffix !== "") copyFileSync(source, join(dirname(path), copy));
-    const made = join(dirname(path), `sed${randomBytes(3).toString("hex")}`);
+    const made = this.beside(`sed${randomBytes(3).toString("hex")}`);
     writeFileSync(made, Buffer.concat(this.parts));
     keepOwner(made, statSync(source));
     chmodSync(made, statSync(source).mode);
-    renameSync(made, path);
+    try {
+      // the old file itself, with its times; a link that has the copy's name is replaced, not written through
+      if (suffix !== "") renameSync(path, this.beside(copy));
+      renameSync(made, path);
+    } catch (error) {
+      rmSync(made);
+      throw error;
+    }
   }
 }

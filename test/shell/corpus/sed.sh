@@ -382,3 +382,6 @@ $a y
 2c z' | tr '\0' '|'; printf 'a\0' | sed -nz 'l;F' | tr '\0' '|'
 ### a range to the last line that begins there
 seq 4 | sed -e '3b' -e '3,$c end'; seq 3 | sed -n '$,1p;3,$p'
+### the copy is the old file, and takes the place of a link
+echo 1 > f; echo kept > other; ln -s other f.bak; touch -d 2026-01-02 f; sed -i.bak s/1/2/ f; date -r f.bak +%F; cat f f.bak other
+mkdir old; sed -i'old/*' s/2/3/ f; cat old/f; ln -s f l; sed -i.was s/3/4/ l; readlink l.was; cat l f

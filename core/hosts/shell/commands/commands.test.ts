@@ -69,6 +69,15 @@ describe("rsync", () => {
     expect(ran.out).toBe("1000\n2\nsending incremental file list\ndeleting x\nz\n\ntotal size is 4\nc\nz\n3\nskipping directory b\n23\n");
     expect(ran.err).toMatch(/link_stat "\/root\/none" failed[^]*cannot both be remote[^]*resolve hostname m9/);
   });
+
+  it("replaces links that stand where a file or a folder is to be, and leaves what they lead to", async () => {
+    const ran = await runLines(
+      world,
+      "mkdir -p from/d to kept; echo new | tee from/f > from/d/g; echo old > kept/f; ln -s ../kept/f to/f; ln -s ../kept to/d",
+      "rsync -a --delete from/ to; find to kept -type f | sort; cat kept/f",
+    );
+    expect(ran.out + ran.err).toBe("kept/f\nto/d/g\nto/f\nold\n");
+  });
 });
 
 describe("dig and nslookup", () => {

@@ -6,7 +6,7 @@ import { begun, GzipError, headerOf, isPacked, packed, TRAILER_BYTES, unpacked }
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { piecesOf, isStandardInput } from "../../../programs/text/input.ts";
-import { unfollowed } from "./unfollowed.ts";
+import { unfollowed } from "../../../programs/unfollowed.ts";
 import {
   chmodSync,
   createWriteStream,

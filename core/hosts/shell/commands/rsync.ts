@@ -93,8 +93,11 @@ const rsync: ShellCommand = (io, shell) => {
       rmSync(to, { force: true, recursive: true });
       symlinkSync(leads, to);
     } else if (own.isDirectory()) {
-      if (there === undefined) lines.push(`${path}/`);
-      if (there === undefined && !dry) mkdirSync(to);
+      if (there?.isDirectory() !== true) {
+        lines.push(`${path}/`);
+        if (!dry) rmSync(to, { force: true });
+        if (!dry) mkdirSync(to);
+      }
       copyInto(from, to, path);
       if (dry) return;
       give(to, own);
@@ -105,7 +108,8 @@ const rsync: ShellCommand = (io, shell) => {
       if (!same(from, own, to, there)) {
         lines.push(path);
         if (dry) return;
-        if (there?.isDirectory() === true) rmSync(to, { recursive: true });
+        // a link is replaced, not written through
+        if (there?.isFile() === false) rmSync(to, { recursive: true });
         copyFileSync(from, to);
         if (times) utimesSync(to, own.atime, own.mtime);
       }
@@ -116,7 +120,7 @@ const rsync: ShellCommand = (io, shell) => {
   const copyInto = (from: string, to: string, path: string): void => {
     const below = (name: string): string => (path === "" ? name : `${path}/${name}`);
     const entries = readdirSync(from, { withFileTypes: true }).filter((one) => !isExcluded(below(one.name), one.isDirectory()));
-    if (options.has("delete") && isFolder(to)) {
+    if (options.has("delete") && lstatSync(to, { throwIfNoEntry: false })?.isDirectory() === true) {
       for (const { name } of readdirSync(to, { withFileTypes: true }).filter(
         (one) => !entries.some(({ name: kept }) => kept === one.name) && !isExcluded(below(one.name), one.isDirectory()),
       )) {

@@ -27,7 +27,7 @@ const save: Command = {
       if (connection.endpoints.length !== 1)
         throw new ExitError(Exit.Interrupted, `snapshot must be requested to one selected node, not multiple [${connection.endpoints.join(" ")}]`);
       const target = io.path(name);
-      const part = `${target}.part`;
+      const part = io.path(`${name}.part`);
       const interrupted = (error: unknown): ExitError =>
         new ExitError(Exit.Interrupted, io.signal.aborted ? "context canceled" : textOf(error as Error), { cause: error });
       let version = "";

@@ -1,5 +1,5 @@
 /** Which server is asked, as whom and in which namespace: the kubeconfig's current context, with the command line's flags over it. */
-import { dirname, isAbsolute, join, posix } from "node:path";
+import { isAbsolute, posix } from "node:path";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { parseDuration } from "../../go/duration.ts";
 import type { ProgramIo } from "../../program.ts";
@@ -104,6 +104,5 @@ function material(io: ProgramIo, config: Kubeconfig, entry: Named | undefined, n
   const path = textOf(value[name]);
   if (path === "" || entry === undefined) return undefined;
   const shown = isAbsolute(path) ? path : posix.join(posix.dirname(config.shownPath(entry.file)), path);
-  const real = isAbsolute(path) ? io.path(path) : join(dirname(entry.file), path);
-  return readCredential(real, shown, name);
+  return readCredential(io.path(shown), shown, name);
 }

@@ -1,7 +1,7 @@
 /** tar -d: whether a member is still what lies on the host. */
 import { fileError } from "../../../../ground/platform/system-words.ts";
 import type { TarEntry } from "../../tar-archive.ts";
-import { unfollowed } from "../unfollowed.ts";
+import { unfollowed } from "../../../../programs/unfollowed.ts";
 import { type Run, within } from "./run.ts";
 import { lstatSync, readlinkSync, open } from "../../../../ground/platform/rights/fs.ts";
 

@@ -8,7 +8,7 @@ import { zoneOf } from "../../../../programs/dates/zones.ts";
 import { isPacked, packed } from "../../gzip-stream.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
 import { type AddEntry, readTar, type TarEntry, type TarOwner, writeTar } from "../../tar-archive.ts";
-import { unfollowed } from "../unfollowed.ts";
+import { unfollowed } from "../../../../programs/unfollowed.ts";
 import type { Member } from "./arguments.ts";
 import { Fatal, isExcluded, type Run, within } from "./run.ts";
 import {

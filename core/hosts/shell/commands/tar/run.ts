@@ -7,7 +7,7 @@ import { zoneOf } from "../../../../programs/dates/zones.ts";
 import { matches } from "../../language/patterns.ts";
 import type { TarEntry, TarOwner } from "../../tar-archive.ts";
 import type { HostFiles } from "../../world.ts";
-import { unfollowed } from "../unfollowed.ts";
+import { unfollowed } from "../../../../programs/unfollowed.ts";
 import type { Arguments } from "./arguments.ts";
 import { transformOf } from "./transform.ts";
 import { Accounts } from "../../accounts.ts";

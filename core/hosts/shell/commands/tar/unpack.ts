@@ -4,7 +4,7 @@ import { begun, GzipError, isPacked, unpacked } from "../../gzip-stream.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
 import { isPattern, matches } from "../../language/patterns.ts";
 import { ArchiveError, CutArchiveError, readTar, type TarEntry } from "../../tar-archive.ts";
-import { unfollowed } from "../unfollowed.ts";
+import { unfollowed } from "../../../../programs/unfollowed.ts";
 import type { Member } from "./arguments.ts";
 import { compare } from "./compare.ts";
 import { Fatal, isExcluded, ROOT, type Run, within } from "./run.ts";
