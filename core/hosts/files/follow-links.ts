@@ -2,6 +2,7 @@
  * A path of a tree whose folders lie somewhere else, resolved name by name. Links are followed in the tree's own names, so that
  * nothing which a user or a program writes there can lead out of it.
  */
+import type { Stats } from "node:fs";
 import { posix, sep } from "node:path";
 import { lstatSync, readlinkSync } from "../../ground/platform/node/links.ts";
 
@@ -20,9 +21,11 @@ export interface Places {
 
 /** @returns the real path of what `name` leads to, whether it is there or not */
 export function followLinks(name: string, cwd: string, places: Places): string {
-  let pending = posix.resolve("/", cwd, name.replaceAll(sep, "/")).split("/").filter(Boolean);
+  let pending = posix.resolve("/", cwd, name).split("/").filter(Boolean);
   let done: string[] = [];
   let links = 0;
+  /** a real path that is not there: below it the disk is not asked */
+  let missing: string | undefined;
   while (pending.length > 0) {
     const [next, ...rest] = pending as [string, ...string[]];
     pending = rest;
@@ -31,27 +34,27 @@ export function followLinks(name: string, cwd: string, places: Places): string {
       continue;
     }
     if (next === ".") continue;
-    const target = linkAt(places.placeOf([...done, next]));
-    if (target === undefined) {
+    const place = places.placeOf([...done, next]);
+    const found = missing !== undefined && place.startsWith(missing + sep) ? undefined : entryAt(place);
+    if (found === undefined) missing = place;
+    if (found?.isSymbolicLink() !== true) {
       done.push(next);
       continue;
     }
     if (++links > LINKS_MAX) throw new TreePathError(`too many levels of symbolic links: ${name}`);
-    const seen = places.shown(target).replaceAll(sep, "/");
+    const seen = places.shown(readlinkSync(place));
     if (seen.startsWith("/")) done = [];
     pending = [...seen.split("/").filter(Boolean), ...pending];
   }
   return places.placeOf(done);
 }
 
-/** undefined when there is no link */
-function linkAt(path: string): string | undefined {
+function entryAt(path: string): Stats | undefined {
   try {
-    if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() !== true) return undefined;
+    return lstatSync(path, { throwIfNoEntry: false });
   } catch (error) {
     // below a file there is nothing
     if ((error as NodeJS.ErrnoException).code === "ENOTDIR") return undefined;
     throw error;
   }
-  return readlinkSync(path);
 }

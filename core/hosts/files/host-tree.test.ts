@@ -20,6 +20,7 @@ beforeAll(() => {
   link(join(tree.root, "etc"), "root/real-inside");
   link("loop", "root/loop");
   link("up/secret", "root/chained");
+  link("gone/deeper/../../absolute", "root/detour");
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -31,6 +32,7 @@ describe("a host's paths", () => {
     ["/../../etc", "/", "/etc"],
     [".", "/root", "/root"],
     ["absolute/x", "/root", "/etc/x"],
+    ["detour/x", "/root", "/etc/x"],
     ["real-inside/x", "/root", "/etc/x"],
     ["etc/hosts/under-a-file", "/", "/etc/hosts/under-a-file"],
   ])("%s in %s is %s", (name, cwd, shown) => {

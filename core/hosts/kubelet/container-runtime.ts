@@ -4,7 +4,8 @@
  */
 import { randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, rmSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join, posix } from "node:path";
+import { storedPath } from "../../ground/platform/node/file-names.ts";
 import { lstatSync, symlinkSync } from "../../ground/platform/node/links.ts";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import { isInTheWay, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
@@ -162,7 +163,7 @@ export class ContainerRuntime {
     const own = new MountedTree(layer, mounts, tree);
     for (const folder of ["tmp", "root"]) mkdirSync(join(layer, folder));
     for (const { path, real } of own.mounts)
-      mkdirSync(join(layer, lstatSync(real, { throwIfNoEntry: false })?.isFile() === true ? dirname(path) : path), { recursive: true });
+      mkdirSync(storedPath(layer, lstatSync(real, { throwIfNoEntry: false })?.isFile() === true ? posix.dirname(path) : path), { recursive: true });
     const logPath = `${logFolder}/${attempt}.log`;
     const program = spec.command[0]?.split("/").at(-1) ?? "";
     const pretended = image.programs.length === 0;

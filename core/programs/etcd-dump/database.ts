@@ -1,5 +1,5 @@
 /** etcd-dump-db: buckets and pairs of a member's database or of a snapshot, as etcd's tool of that name prints them (tools/etcd-dump-db). Only reads. */
-import { join } from "node:path";
+import { posix } from "node:path";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
@@ -100,7 +100,7 @@ export const etcdDumpDb: Program = async (io) => {
     io.stderr.write(`Error: invalid argument ${goQuote(flag("timeout")!)} for "--timeout" flag: ${(error as Error).message}\n`);
     return 1;
   }
-  const shown = place.endsWith("db") ? place : join(place, "member", "snap", "db");
+  const shown = place.endsWith("db") ? place : posix.join(place, "member", "snap", "db");
   try {
     const database = await whenUnlocked(io, () => Database.open(nodeDisk, io.path(shown), { readOnly: true, shared: true }), { limitMs });
     const transaction = database.beginRead();

@@ -1,6 +1,7 @@
 /** What is to be searched: files as they were named, and all that lies in folders. */
 import type { ProgramIo } from "../program.ts";
 import { isStandardInput } from "../text/input.ts";
+import { shownName } from "../../ground/platform/node/file-names.ts";
 import { fileError } from "../../ground/platform/system-words.ts";
 import { isLeftOut } from "./globs.ts";
 import type { Glob, GrepOptions } from "./options.ts";
@@ -28,13 +29,14 @@ export function* targetsOf(options: GrepOptions, io: ProgramIo, complain: (text:
       return;
     }
     for (const entry of entries) {
-      const path = `${folder.replace(/\/+$/, "")}/${entry.name}`;
-      const name = shown === "" ? entry.name : `${shown.replace(/\/+$/, "")}/${entry.name}`;
+      const own = shownName(entry.name);
+      const path = `${folder.replace(/\/+$/, "")}/${own}`;
+      const name = shown === "" ? own : `${shown.replace(/\/+$/, "")}/${own}`;
       const info: Pick<Stats, "isDirectory" | "isFile"> | undefined =
         entry.isSymbolicLink() && followsLinks ? statSync(io.path(path), { throwIfNoEntry: false }) : entry;
       if (info?.isDirectory() === true) {
-        if (!isLeftOut(entry.name, folders, true)) yield* inside(path, name);
-      } else if (info?.isFile() === true && !isLeftOut(entry.name, options.fileGlobs, true)) yield { path, name, isInFolder: true };
+        if (!isLeftOut(own, folders, true)) yield* inside(path, name);
+      } else if (info?.isFile() === true && !isLeftOut(own, options.fileGlobs, true)) yield { path, name, isInFolder: true };
     }
   }
 

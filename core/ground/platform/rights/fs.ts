@@ -3,6 +3,7 @@
  * fail with the same errors. For all other paths they are node's own. It teaches; it is no wall against whoever sits at the terminal.
  */
 import fs from "node:fs";
+import * as linux from "../node/as-linux.ts";
 import * as links from "../node/links.ts";
 import { renameSync as renameOpen } from "../node/rename.ts";
 import { type Afterwards, HostFile } from "./host-file.ts";
@@ -17,7 +18,7 @@ type Rule = (file: HostFile, ...rest: never[]) => Afterwards;
 type Options = { readonly mode?: number; readonly recursive?: boolean } | undefined;
 type Call = (...args: unknown[]) => unknown;
 
-/** @param instead of node's own, where Windows needs another */
+/** @param instead of node's own, where that does not answer as Linux does */
 function guarded<Name extends keyof typeof fs>(name: Name, call: string, rule: Rule, instead?: unknown): (typeof fs)[Name] {
   return ((path: unknown, ...rest: never[]) => {
     const file = HostFile.at(path, call);
@@ -67,19 +68,19 @@ const copying: Rule = (file, to: string) => {
 export const statSync = guarded("statSync", "stat", looking);
 export const lstatSync = guarded("lstatSync", "lstat", looking, links.lstatSync);
 export const readlinkSync = guarded("readlinkSync", "readlink", looking, links.readlinkSync);
-export const openSync = guarded("openSync", "open", opening);
+export const openSync = guarded("openSync", "open", opening, linux.openSync);
 export const readFileSync = guarded("readFileSync", "open", reading);
-export const readdirSync = guarded("readdirSync", "open", reading);
+export const readdirSync = guarded("readdirSync", "open", reading, linux.readdirSync);
 export const createReadStream = guarded("createReadStream", "open", reading);
 export const writeFileSync = guarded("writeFileSync", "open", writing);
 export const appendFileSync = guarded("appendFileSync", "open", writing);
 export const createWriteStream = guarded("createWriteStream", "open", (file, options: Options) => opening(file, "w", options?.mode));
-export const truncateSync = guarded("truncateSync", "open", (file) => file.need(W_OK));
-export const copyFileSync = guarded("copyFileSync", "open", copying);
+export const truncateSync = guarded("truncateSync", "open", (file) => file.need(W_OK), linux.truncateSync);
+export const copyFileSync = guarded("copyFileSync", "open", copying, linux.copyFileSync);
 export const mkdirSync = guarded("mkdirSync", "mkdir", making);
 export const rmSync = guarded("rmSync", "unlink", removing);
-export const unlinkSync = guarded("unlinkSync", "unlink", removing);
-export const rmdirSync = guarded("rmdirSync", "rmdir", removing);
+export const unlinkSync = guarded("unlinkSync", "unlink", removing, linux.unlinkSync);
+export const rmdirSync = guarded("rmdirSync", "rmdir", removing, linux.rmdirSync);
 export const renameSync = guarded("renameSync", "rename", renaming, renameOpen);
 export const linkSync = guarded("linkSync", "link", (file, to: string) => file.name(HostFile.at(to, "link")));
 export const utimesSync = guarded("utimesSync", "utime", (file) => file.touch());
@@ -116,6 +117,7 @@ export function cpSync(from: string, to: string, options: fs.CopySyncOptions): v
   const filter = (source: string, target: string): boolean => {
     const file = HostFile.at(source, "open");
     steps.push(file && copying(file, target as never));
+    if (options.preserveTimestamps !== true) steps.push(() => linux.markNew(target));
     return true;
   };
   fs.cpSync(from, to, { ...options, filter });

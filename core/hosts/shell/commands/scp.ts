@@ -29,10 +29,11 @@ const scp: ShellCommand = (io, shell) => {
     io.stderr.write(`scp: ${target.path}: Not a directory\n`);
     return Promise.resolve(1);
   }
-  return Promise.resolve(sources.map((source) => copy(source, target, options.has("r"), io)).includes(false) ? 1 : 0);
+  return Promise.resolve(sources.map((source) => copy(source, target, options, io)).includes(false) ? 1 : 0);
 };
 
-function copy(source: Place, target: Place, recursive: boolean, io: ProgramIo): boolean {
+function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): boolean {
+  const recursive = options.has("r");
   if (!existsSync(source.real)) {
     io.stderr.write(`scp: ${source.path}: No such file or directory\n`);
     return false;
@@ -55,7 +56,7 @@ function copy(source: Place, target: Place, recursive: boolean, io: ProgramIo): 
     }
     mkdirSync(folder, { recursive: true });
   }
-  cpSync(source.real, real, { recursive, preserveTimestamps: true, verbatimSymlinks: true });
+  cpSync(source.real, real, { recursive, preserveTimestamps: options.has("p"), verbatimSymlinks: true });
   return true;
 }
 

@@ -1,6 +1,6 @@
 /** v2's `backup` (etcd 3.4 etcdctl/ctlv2/command/backup_command.go): what it copies is said in etcdutl/backup. */
 import { randomBytes } from "node:crypto";
-import { join } from "node:path";
+import { posix } from "node:path";
 import type { ProgramIo } from "../../program.ts";
 import type { V2Command } from "./command.ts";
 import { isOn } from "./flags.ts";
@@ -30,10 +30,10 @@ export const backupCommand: V2Command = {
     const { backup, backupFailure } = await import("../../etcdutl/backup/index.ts");
     try {
       await backup({
-        snapDir: io.path(join(given("data-dir"), "member", "snap")),
-        walDir: io.path(given("wal-dir") || join(given("data-dir"), "member", "wal")),
-        backupSnapDir: io.path(join(given("backup-dir"), "member", "snap")),
-        backupWalDir: io.path(given("backup-wal-dir") || join(given("backup-dir"), "member", "wal")),
+        snapDir: io.path(posix.join(given("data-dir"), "member", "snap")),
+        walDir: io.path(given("wal-dir") || posix.join(given("data-dir"), "member", "wal")),
+        backupSnapDir: io.path(posix.join(given("backup-dir"), "member", "snap")),
+        backupWalDir: io.path(given("backup-wal-dir") || posix.join(given("backup-dir"), "member", "wal")),
         withV3: isOn(flags, "with-v3"),
         memberId: randomBytes(8).readBigUInt64BE(),
         clusterId: randomBytes(8).readBigUInt64BE(),
