@@ -6,7 +6,6 @@ import { WebSocket } from "ws";
 import { SUBPROTOCOL, TOKEN_PREFIX } from "../../core/lab/carrier/guard.ts";
 import type { CommandName, Commands, HostFrame } from "../../core/lab/contract/protocol.ts";
 import type { MemberView } from "../../core/lab/contract/state.ts";
-import { alive } from "../shell/quorum-lab.ts";
 import type { Laptop } from "./systems.ts";
 
 export const PATIENT = { timeout: 120_000, interval: 20 };
@@ -21,13 +20,17 @@ export class OpenLab {
   private terminal = "";
   private screen = "";
 
-  constructor(laptop: Laptop, name: string) {
+  constructor(
+    private readonly laptop: Laptop,
+    name: string,
+  ) {
     this.program = laptop.start("quorum-lab", "start", "--lab", name, "--port", "0", "--no-open");
   }
 
   async connect(): Promise<void> {
-    const { text } = this.program;
-    await vi.waitFor(() => expect(text.out + text.err).toContain("\n"), PATIENT);
+    const { said } = this.program;
+    await vi.waitFor(() => expect(said().out + said().err).toContain("\n"), PATIENT);
+    const text = said();
     expect(text.out, text.err).toContain("Quorum Lab: ");
     const { host, hash, origin } = new URL(/http\S+/.exec(text.out)![0]);
     this.socket = new WebSocket(`ws://${host}/contract`, [SUBPROTOCOL, TOKEN_PREFIX + hash.slice(1)], { origin });
@@ -74,7 +77,7 @@ export class OpenLab {
     this.socket?.terminate();
     this.program.child.kill("SIGKILL");
     await this.program.finished;
-    await vi.waitFor(() => expect([...this.members.values()].filter(({ pid }) => pid !== null && alive(pid))).toEqual([]), PATIENT);
+    for (const { pid } of this.members.values()) if (pid !== null) await expect.poll(() => this.laptop.runs(pid), PATIENT).toBe(false);
     this.members.clear();
   }
 
@@ -87,7 +90,7 @@ export class OpenLab {
   private take(frame: HostFrame): void {
     if (frame.type === "reply") this.replies[frame.id - 1]!(frame);
     else if (frame.type === "snapshot") {
-      this.folder = frame.state.lab.folder;
+      this.folder = this.laptop.ours(frame.state.lab.folder);
       for (const member of frame.state.members) this.members.set(member.host, member);
     } else {
       for (const change of frame.changes) {

@@ -1,11 +1,16 @@
-/** The systems that these tests run on: macOS or Windows itself, and on Linux an emulation of each. */
+/**
+ * The systems that these tests run on: macOS or Windows itself, and on Linux an emulation of each. WINDOWS_NODE names Windows' own
+ * node.exe, which then runs under Wine instead, in the prefix WINEPREFIX: .ci/wine sets that up.
+ */
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { alive } from "../shell/quorum-lab.ts";
+import { wine } from "./wine.ts";
 
 const dist = join(import.meta.dirname, "../../dist");
-const isEmulated = process.platform === "linux";
+const isEmulated = process.platform === "linux" && wine === undefined;
 /** A program that has not ended by then waits for something that does not come. */
 const RUN_MS = 900_000;
 
@@ -15,16 +20,16 @@ function whatLacks(): string {
 }
 export const lacks = whatLacks();
 
-export const systems = Object.entries({ darwin: "macOS", win32: "Windows" })
-  .filter(([platform]) => isEmulated || platform === process.platform)
+export const systems = Object.entries({ darwin: "macOS", win32: wine === undefined ? "Windows" : "Wine" })
+  .filter(([platform]) => isEmulated || platform === (wine === undefined ? process.platform : "win32"))
   .map(([platform, name]) => ({ platform, name: `${isEmulated ? "emulated " : ""}${name}${lacks === "" ? "" : ` (skipped: ${lacks})`}` }));
 
 /** A user of such a system, with a home of their own. */
 export class Laptop {
-  private readonly folder = mkdtempSync(join(tmpdir(), "quorum-lab-laptop-"));
+  private readonly folder = mkdtempSync(join(wine?.driveC ?? tmpdir(), "quorum-lab-laptop-"));
   /** with a blank, as the folders of both systems have */
   private readonly home = join(this.folder, "Zoë K");
-  private readonly nodeFlags: readonly string[];
+  private readonly command: readonly [string, ...string[]];
   private readonly env: NodeJS.ProcessEnv;
 
   constructor(platform: string) {
@@ -33,21 +38,30 @@ export class Laptop {
     mkdirSync(place);
     // as /tmp and /var are there
     if (place !== home) symlinkSync(place, home);
-    this.nodeFlags = isEmulated ? ["--require", join(import.meta.dirname, "emulation", `${platform}.cjs`)] : [];
+    this.command = wine?.node ?? [process.execPath, ...(isEmulated ? ["--require", join(import.meta.dirname, "emulation", `${platform}.cjs`)] : [])];
     this.env = { ...process.env, HOME: home, LOCALAPPDATA: home, TMPDIR: home };
   }
 
+  /** A path that a program has told, for the tests. */
+  ours(path: string): string {
+    return wine?.outside(path) ?? path;
+  }
+
   node(...args: readonly string[]) {
-    const child = spawn(process.execPath, [...this.nodeFlags, ...args], { env: this.env, cwd: this.home, timeout: RUN_MS, stdio: ["ignore", "pipe", "pipe"] });
-    const text = { out: "", err: "" };
-    child.stdout.setEncoding("utf8").on("data", (data: string) => (text.out += data));
-    child.stderr.setEncoding("utf8").on("data", (data: string) => (text.err += data));
-    const finished = new Promise<typeof text & { code: number | null }>((resolve) => child.on("close", (code) => resolve({ code, ...text })));
-    return { child, text, finished };
+    // Wine cannot hand a pipe of Linux's to a program
+    const folder = mkdtempSync(join(this.folder, "output-"));
+    const stdio = ["in", "out", "err"].map((name) => openSync(join(folder, name), "a+"));
+    const [program, ...flags] = this.command;
+    const child = spawn(program, [...flags, ...args], { env: this.env, cwd: this.home, timeout: RUN_MS, stdio });
+    for (const number of stdio) closeSync(number);
+    const said = () => ({ out: readFileSync(join(folder, "out"), "utf8"), err: readFileSync(join(folder, "err"), "utf8") });
+    const finished = new Promise<number | null>((resolve) => child.on("close", resolve)).then((code) => ({ code, ...said() }));
+    return { child, said, finished };
   }
 
   start(program: string, ...args: readonly string[]): ReturnType<Laptop["node"]> {
-    return this.node(join(dist, "bin", program), ...args);
+    const path = join(dist, "bin", program);
+    return this.node(wine?.inside(path) ?? path, ...args);
   }
 
   /** @returns what it printed. @throws where it fails */
@@ -55,6 +69,11 @@ export class Laptop {
     const { code, out, err } = await this.start(program, ...args).finished;
     if (code !== 0) throw new Error(`${program} ${args.join(" ")}: exit ${code}\n${out}${err}`);
     return out;
+  }
+
+  /** Wine has numbers of its own for processes. */
+  async runs(pid: number): Promise<boolean> {
+    return wine === undefined ? alive(pid) : (await this.node("-e", `process.kill(${pid}, 0)`).finished).code === 0;
   }
 
   remove(): void {

@@ -115,9 +115,20 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
       'mkdir n; for f in 12:00.db \'a?\' nul z.; do echo "$f" > "n/$f"; done; cat n/*:*; echo n/*',
       "12:00.db\nn/12:00.db n/a? n/nul n/z.\n",
     ],
-    ["names with backslashes", String.raw`echo in > '..\..\..\x'; cat '..\..\..\x'; rm '..\..\..\x'`, "in\n"],
+    ["names with backslashes", String.raw`f='..\..\..\x'; echo in > $f; sed -i.bak s/in/IN/ $f; cat $f $f.bak; rm "$f"*`, "IN\nin\n"],
     ["both in archives", "tar cf t.tar d n; rm -r d n; tar xf t.tar; tar tf t.tar | grep :; cat n/nul; readlink d/g", "n/12:00.db\nnul\nf\n"],
     ["copies between hosts", "scp -q n/z. m2:/tmp/; rsync -a n/nul m2:/tmp/new/; ssh m2 cat /tmp/z. /tmp/new/nul", "z.\nnul\n"],
+    ["links that a search follows or leaves", "ln -s ../n d/to; grep -rl nul d; grep -Rl nul d; rm d/to", "d/to/nul\n"],
+    [
+      "copies that are new, unless they are to keep their times",
+      "mkdir c; touch -d 2020-01-01 old; cp old c/1; scp -q old m1:c/2; rsync old c/3; cp -p old c/4; scp -qp old m1:c/5; find c -mtime +1 | sort",
+      "c/4\nc/5\n",
+    ],
+    [
+      "the words of Linux for a folder in the place of a file",
+      "{ unlink d; rmdir old; truncate -s 0 d; } 2>&1 | sed 's/.*: //'",
+      "Is a directory\nNot a directory\nIs a directory\n",
+    ],
     ["scripts", "echo 'echo ran' > s; chmod +x s; ./s", "ran\n"],
     ["units that are enabled or masked", "systemctl mask cron &> /dev/null; systemctl is-enabled etcd; systemctl is-enabled cron", "enabled\nmasked\n"],
   ])("has %s", async (_, line, says) => {

@@ -1,0 +1,17 @@
+/** Windows' own node under Wine. Users' files lie on C: and the programs on Z:, which is all of this machine. */
+import { join } from "node:path";
+
+const { WINDOWS_NODE, WINEPREFIX } = process.env;
+
+function wineIn(prefix: string, node: string) {
+  const driveC = join(prefix, "drive_c");
+  const inside = (path: string): string => (path.startsWith(driveC) ? `C:${path.slice(driveC.length)}` : `Z:${path}`).replaceAll("/", "\\");
+  return {
+    driveC,
+    node: ["wine", node, "--require", inside(join(import.meta.dirname, "emulation/wine.cjs"))] as const,
+    inside,
+    outside: (path: string): string => join(path.startsWith("C:") ? driveC : "/", path.slice(2).replaceAll("\\", "/")),
+  };
+}
+
+export const wine = WINDOWS_NODE === undefined || WINEPREFIX === undefined ? undefined : wineIn(WINEPREFIX, WINDOWS_NODE);
