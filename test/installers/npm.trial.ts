@@ -21,7 +21,7 @@ describe.skipIf(process.platform === "win32")("the npm package (needs an npm tha
     const folder = join(home, name);
     mkdirSync(folder);
     writeFileSync(join(folder, "package.json"), "{}");
-    npm(folder, "install", source);
+    npm(folder, "install", "--allow-git=root", source);
     expect(readdirSync(join(folder, "node_modules")).filter((one) => !one.startsWith("."))).toEqual(["quorum-lab"]);
     return run("npx", ["--offline", "quorum-lab", ...LINE], folder);
   }
@@ -38,7 +38,7 @@ describe.skipIf(process.platform === "win32")("the npm package (needs an npm tha
   });
 
   it("runs a line after a global install from git", () => {
-    npm(home, "install", "-g", "--prefix", join(home, "global"), url);
+    npm(home, "install", "-g", "--allow-git=root", "--prefix", join(home, "global"), url);
     expect(run(join(home, "global/bin/quorum-lab"), LINE, home)).toBe(ANSWER);
   });
 });
