@@ -52,6 +52,8 @@ const FOLDERS = [
   "/var/log",
   "/etc/cron.d",
   "/etc/kubernetes",
+  "/bin",
+  "/usr/bin",
   "/usr/local/bin",
   "/usr/local/share/ca-certificates",
   "/home",

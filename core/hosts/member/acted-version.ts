@@ -8,11 +8,11 @@ import type { HostFiles } from "../shell/world.ts";
 
 /** a program file of a lab is a few lines */
 const BYTES_MAX = 4096;
-const INSTALLED = "/usr/local/bin/";
 
 /** @param program the first word of a command line @returns undefined: its file names none */
 export function actedVersion(program: string, tree: HostFiles): string | undefined {
-  return new RegExp(`^\\s*${VERSION_VARIABLE}=(\\d+\\.\\d+\\.\\d+)\\b`, "m").exec(textOf(program.includes("/") ? program : INSTALLED + program, tree))?.[1];
+  const text = program.includes("/") ? textOf(program, tree) : textOf(`/usr/local/bin/${program}`, tree) || textOf(`/usr/bin/${program}`, tree);
+  return new RegExp(`^\\s*${VERSION_VARIABLE}=(\\d+\\.\\d+\\.\\d+)\\b`, "m").exec(text)?.[1];
 }
 
 function textOf(name: string, tree: HostFiles): string {

@@ -53,7 +53,7 @@ function described(stats: Stats): FileInfo {
 const whole = (path: string): string => posix.resolve("/", path);
 
 export class HostFileSystem {
-  /** by folder, which hides the real one */
+  /** by folder; they hide real files of their names */
   private readonly laidOver: ReadonlyMap<string, ReadonlyMap<string, Made>>;
   private readonly mountPoints: readonly string[];
   private readonly madeAt = new Date();
@@ -95,9 +95,8 @@ export class HostFileSystem {
   async readdir(path: string): Promise<string[]> {
     const folder = whole(path);
     const made = this.madeOf(folder);
-    if (made === "folder") return [...this.laidOver.get(folder)!.keys()].sort();
-    if (made !== undefined) throw fileRefusal("ENOTDIR", path);
-    const [ways, real] = [this.waysFrom(folder), this.files.real(folder)];
+    if (typeof made === "object") throw fileRefusal("ENOTDIR", path);
+    const [ways, real] = [[...this.waysFrom(folder), ...(this.laidOver.get(folder)?.keys() ?? [])], this.files.real(folder)];
     return [...new Set([...ways, ...(ways.length > 0 && !existsSync(real) ? [] : readdirSync(real).map(shownName))])].sort();
   }
 
@@ -121,16 +120,9 @@ export class HostFileSystem {
     rmSync(this.itself(gone), options);
   }
 
-  /** @returns undefined where nothing is laid over it @throws where something is, and has no such file */
+  /** @returns undefined where nothing is laid over it */
   private madeOf(path: string): Made | "folder" | undefined {
-    for (const [folder, names] of this.laidOver) {
-      if (path === folder) return "folder";
-      if (!path.startsWith(`${folder}/`)) continue;
-      const made = names.get(path.slice(folder.length + 1));
-      if (made === undefined) throw fileRefusal("ENOENT", path);
-      return made;
-    }
-    return undefined;
+    return this.laidOver.has(path) ? "folder" : this.laidOver.get(posix.dirname(path))?.get(posix.basename(path));
   }
 
   /** The names in a folder that lead to mount points. */
