@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { missing, needs, sh } from "./quorum-lab.ts";
 
 const SECRET = "of-the-users-machine";
+const UP = "../../../../../../../../../../../../../../../..";
 
 /** They read `out`, a folder, and `f`, a file in it. */
 const READERS = [
@@ -30,7 +31,7 @@ kubectl --kubeconfig k get nodes`;
 describe.skipIf(missing.length > 0)(`a link that leads out${needs}`, { timeout: 90_000 }, () => {
   it.each([
     ["from the root", ""],
-    ["up and up", "../../../../../../../../../../../.."],
+    ["up and up", UP],
   ])("%s stays inside", async (_, start) => {
     const outside = realpathSync(mkdtempSync(join(tmpdir(), "quorum-outside-")));
     try {
@@ -45,6 +46,35 @@ describe.skipIf(missing.length > 0)(`a link that leads out${needs}`, { timeout: 
       expect(out + err).not.toContain(SECRET);
       expect(readdirSync(outside, { recursive: true }).map(String).sort()).toEqual(["secret", "sub", "sub/secret"]);
       for (const name of ["secret", "sub/secret"]) expect(readFileSync(join(outside, name), "utf8")).toBe(`${SECRET}\n`);
+    } finally {
+      rmSync(outside, { recursive: true, force: true });
+    }
+  });
+
+  it("inside a data-dir stays inside", async () => {
+    const outside = realpathSync(mkdtempSync(join(tmpdir(), "quorum-outside-")));
+    try {
+      const folders = ["fixtures", "member"];
+      for (const name of folders) mkdirSync(join(outside, name));
+      const up = `${UP}${outside}`;
+      const { out, err, code } = await sh(
+        `set -e
+        mkdir -p ${outside}/{${folders.join(",")}}
+        etcdctl put a kept
+        systemctl stop etcd
+        mv /var/lib/etcd/member/* ${outside}/member
+        rmdir /var/lib/etcd/member
+        ln -s ${up}/member ${up}/fixtures /var/lib/etcd
+        etcdutl defrag --data-dir /var/lib/etcd
+        echo 'peer-transport-security: {auto-tls: true}' >> /etc/etcd/etcd.conf.yml
+        systemctl start etcd
+        etcdctl get a --print-value-only
+        ls ${outside}/fixtures/peer\n`,
+        "--members",
+        "1",
+      );
+      expect(readdirSync(outside, { recursive: true }).map(String).sort()).toEqual(folders);
+      expect([code, out], err).toEqual([0, expect.stringContaining("kept\ncert.pem\nkey.pem\n")]);
     } finally {
       rmSync(outside, { recursive: true, force: true });
     }

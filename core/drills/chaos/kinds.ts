@@ -1,7 +1,6 @@
 /** How each kind of fault is done to a running lab, and how one sees that it is mended. Nothing here looks at what was typed. */
 import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { WalRecords } from "../../lab/disk/wal-records.ts";
 import { weakSpot } from "../../lab/disk/weak-spots.ts";
 import type { Lab } from "../../lab/index.ts";
@@ -171,12 +170,12 @@ const nospace: Doing = async (_planned, ground) => {
 const corrupt: Doing = async ({ host }, ground) => {
   await kill(host, ground);
   const { files, dataDirectory } = place(host, ground);
-  const folder = join(files.real(dataDirectory), "member", "wal");
-  const name = readdirSync(folder)
+  const folder = `${dataDirectory}/member/wal`;
+  const name = readdirSync(files.real(folder))
     .filter((one) => one.endsWith(".wal"))
     .sort()
     .at(-1)!;
-  const real = join(folder, name);
+  const real = files.real(`${folder}/${name}`);
   const spot = await weakSpot({ real, shown: name, kind: "wal", region: "middle", offset: 0 }, new WalRecords());
   const bytes = readFileSync(real);
   bytes[spot.offset] = bytes[spot.offset]! ^ SOME_BIT;

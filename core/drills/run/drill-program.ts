@@ -1,6 +1,5 @@
 /** `drill` as a command in the shells of a drill's lab: what learners ask, and what set-ups need beside the shell's own words. */
 import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import type { Program, ProgramIo } from "../../programs/program.ts";
 import type { DrillRun } from "./drill-run.ts";
 import { flipValue } from "./flip-value.ts";
@@ -149,7 +148,7 @@ const setupVerbs: Readonly<Record<string, SetupVerb>> = {
   async flip(run, [host = "", key = "", value = ""]) {
     const machine = run.lab.machine(host);
     if (machine.memberRuns) throw new Error(`etcd runs on ${host}`);
-    const path = join(machine.files.real(machine.dataDirectory()), "member", "snap", "db");
+    const path = machine.files.real(`${machine.dataDirectory()}/member/snap/db`);
     if (!(await flipValue(path, key, value))) throw new Error(`${key} is not in the database of ${host}`);
   },
   /** drill damage HOST FILE TEXT: changes one byte of a file, in the last place where TEXT stands */

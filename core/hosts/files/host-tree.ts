@@ -1,9 +1,8 @@
 /** A host's files: a real folder under the lab's, out of which no path of the host leads. */
 import { realpathSync } from "node:fs";
-import { posix, sep } from "node:path";
-import { shownName, storedName } from "../../ground/platform/node/file-names.ts";
+import { posix } from "node:path";
+import { followLinks, type Places, placesBelow } from "../../ground/platform/node/follow-links.ts";
 import type { HostFiles } from "../shell/world.ts";
-import { followLinks } from "./follow-links.ts";
 import { withPlaceShown } from "./shown-place.ts";
 
 /** Files as whoever stands there names them: those of a host, or those that a container sees. */
@@ -14,6 +13,7 @@ export interface FileTree extends HostFiles {
 
 export class HostTree implements FileTree {
   readonly root: string;
+  private readonly places: Places;
 
   /** @param root an existing folder @param beforeProc is told the names below /proc of a path that somebody is about to use */
   constructor(
@@ -22,6 +22,7 @@ export class HostTree implements FileTree {
   ) {
     // the system's own answer has no short names of Windows, such as RUNNER~1
     this.root = realpathSync.native(root);
+    this.places = placesBelow(this.root);
   }
 
   real(name: string, cwd = "/"): string {
@@ -29,16 +30,11 @@ export class HostTree implements FileTree {
       const [, first, ...names] = posix.resolve("/", cwd, name).split("/");
       if (first === "proc") this.beforeProc(names);
     }
-    return followLinks(name, cwd, this);
-  }
-
-  placeOf(parts: readonly string[]): string {
-    return [this.root, ...parts.map(storedName)].join(sep);
+    return followLinks(name, cwd, this.places);
   }
 
   shown(real: string): string {
-    if (real === this.root) return "/";
-    return real.startsWith(this.root + sep) ? shownName(real.slice(this.root.length).replaceAll(sep, "/")) : real;
+    return this.places.shown(real);
   }
 
   /** Replaces real paths in a text, such as a log line, by what the host's users know. */

@@ -18,6 +18,7 @@ import {
   writeFileSync,
   writeSync,
 } from "../../ground/platform/rights/fs.ts";
+import { withinHost } from "../../ground/platform/rights/within-host.ts";
 
 const MB = 1024 * 1024;
 const DAY_MS = 24 * 3600 * 1000;
@@ -92,12 +93,12 @@ export class RotatingFile {
     const oldest = this.now().getTime() - maxAge * DAY_MS;
     for (const [at, name] of aside.entries()) {
       const path = join(folder, name);
-      if ((maxBackups > 0 && at >= maxBackups) || (maxAge > 0 && statSync(path).mtimeMs < oldest)) rmSync(path, { force: true });
+      if ((maxBackups > 0 && at >= maxBackups) || (maxAge > 0 && statSync(withinHost(path)).mtimeMs < oldest)) rmSync(path, { force: true });
       else if (compress && !name.endsWith(".gz")) {
-        gzip(readFileSync(path), (error, packed) => {
+        gzip(readFileSync(withinHost(path)), (error, packed) => {
           // what could not be compressed stays as it is: nothing is lost
           if (error !== null) return;
-          writeFileSync(`${path}.gz`, packed, { mode: 0o600 });
+          writeFileSync(withinHost(`${path}.gz`), packed, { mode: 0o600 });
           rmSync(path, { force: true });
         });
       }

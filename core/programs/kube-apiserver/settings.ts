@@ -2,7 +2,7 @@
 import { createPrivateKey, createPublicKey, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
-import { join } from "node:path";
+import { dirname } from "node:path";
 import { ClusterIps } from "../../kubernetes/server/cluster-ips.ts";
 import { noEncryption, parseEncryptionConfig, type TransformerFor } from "../../kubernetes/server/encryption-config.ts";
 import { type AuditPolicy, auditPolicy, AuditPolicyError } from "../../kubernetes/server/audit.ts";
@@ -87,7 +87,7 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
   const frontProxyCa = read(real("requestheader-client-ca-file"));
   const servingFiles: [string, string] =
     flags["tls-cert-file"] === ""
-      ? [join(real("cert-dir"), "apiserver.crt"), join(real("cert-dir"), "apiserver.key")]
+      ? [path(`${flags["cert-dir"] || "."}/apiserver.crt`), path(`${flags["cert-dir"] || "."}/apiserver.key`)]
       : [real("tls-cert-file"), real("tls-private-key-file")];
   const encryption = real("encryption-provider-config");
   const tokens = real("token-auth-file");
@@ -103,7 +103,7 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
     },
     bind: { address: flags["bind-address"], port },
     advertise,
-    serving: serving(flags, real, [advertise, flags["bind-address"], "127.0.0.1", "::1", "localhost", ips.first]),
+    serving: serving(flags, real, servingFiles, [advertise, flags["bind-address"], "127.0.0.1", "::1", "localhost", ips.first]),
     servingFiles,
     clientCa,
     frontProxyCa,
@@ -239,17 +239,20 @@ function etcdTls(real: (name: FlagName) => string): TlsInfo | undefined {
 }
 
 /** What the flags name; otherwise a certificate that is made once and kept in --cert-dir, as kube-apiserver does. */
-function serving(flags: FlagValues, real: (name: FlagName) => string, hosts: readonly string[]): { cert: Buffer; key: Buffer } {
+function serving(
+  flags: FlagValues,
+  real: (name: FlagName) => string,
+  [certFile, keyFile]: readonly [string, string],
+  hosts: readonly string[],
+): { cert: Buffer; key: Buffer } {
   if (flags["tls-cert-file"] !== "" || flags["tls-private-key-file"] !== "") return readPair(real("tls-cert-file"), real("tls-private-key-file"));
-  const folder = real("cert-dir");
-  const [certFile, keyFile] = [join(folder, "apiserver.crt"), join(folder, "apiserver.key")];
   if (!existsSync(certFile) || !existsSync(keyFile)) {
     const now = new Date();
     const authority = Authority.make(`${hosts[0]!}-ca@${randomBytes(4).readUInt32BE()}`, now, 365);
     const own = newPrivateKey();
     const names = hosts.filter((host) => host !== "0.0.0.0" && host !== "::");
     const cert = authority.issue({ name: hosts[0]!, publicKey: own.publicKey, hosts: names, usages: ["server"], ...validity(now, 365) });
-    mkdirSync(folder, { recursive: true });
+    mkdirSync(dirname(certFile), { recursive: true });
     writeFileSync(certFile, cert + authority.certificate);
     writeFileSync(keyFile, own.pem, { mode: 0o600 });
   }

@@ -10,6 +10,7 @@ import { lockFile } from "./file-lock.ts";
 import { lockByName } from "./name-lock.ts";
 import { SyncPace } from "./sync-pace.ts";
 import { mkdir, open, readdir, rename, renameSync, rm, stat } from "../rights/fs.ts";
+import { nameWithinHost, withinHost } from "../rights/within-host.ts";
 
 /** Of the largest pages that a system has. */
 const BOTH_META_PAGES = 2 * 64 * 1024;
@@ -128,7 +129,7 @@ class NodeDiskFile implements DiskFile {
 }
 
 async function lock(path: string, kind: LockKind): Promise<HeldLock> {
-  const file = await lockFile(path, kind);
+  const file = await lockFile(withinHost(path), kind);
   if (file === undefined) throw heldElsewhere(path);
   // among those who read there is nobody to keep out
   const name = kind === "read" ? undefined : await lockByName(file.identity);
@@ -161,29 +162,29 @@ export const nodeDisk: Disk = {
   open: (path, mode) =>
     guarded("open", path, async () => {
       const flags = mode === "read" ? constants.O_RDONLY : mode === "write" ? constants.O_RDWR : constants.O_RDWR | constants.O_CREAT;
-      return new NodeDiskFile(path, await open(path, flags, 0o600));
+      return new NodeDiskFile(path, await open(withinHost(path), flags, 0o600));
     }),
   exists: (path) =>
     guarded("stat", path, async () => {
       try {
-        await stat(path);
+        await stat(withinHost(path));
         return true;
       } catch (error) {
         if (codeOf(error) === "ENOENT" || codeOf(error) === "ENOTDIR") return false;
         throw error;
       }
     }),
-  list: (path) => guarded("readdir", path, async () => (await readdir(path)).sort()),
+  list: (path) => guarded("readdir", path, async () => (await readdir(withinHost(path))).sort()),
   makeDirectory: (path) =>
     guarded("mkdir", path, async () => {
-      await mkdir(path, { recursive: true, mode: 0o700 });
+      await mkdir(withinHost(path), { recursive: true, mode: 0o700 });
     }),
-  rename: (from, to) => guarded("rename", from, async () => (process.platform === "win32" ? renameSync(from, to) : rename(from, to))),
-  remove: (path) => guarded("unlink", path, () => rm(path, { recursive: true, force: true })),
+  rename: (from, to) => guarded("rename", from, async () => (process.platform === "win32" ? renameSync : rename)(nameWithinHost(from), nameWithinHost(to))),
+  remove: (path) => guarded("unlink", path, () => rm(nameWithinHost(path), { recursive: true, force: true })),
   syncDirectory: (path) =>
     guarded("fsync", path, async () => {
       if (process.platform === "win32") return; // directories cannot be opened there; NTFS journals its entries
-      const handle = await open(path, constants.O_RDONLY);
+      const handle = await open(withinHost(path), constants.O_RDONLY);
       try {
         await handle.sync();
       } finally {

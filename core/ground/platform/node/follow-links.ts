@@ -4,7 +4,8 @@
  */
 import type { Stats } from "node:fs";
 import { posix, sep } from "node:path";
-import { lstatSync, readlinkSync } from "../../ground/platform/node/links.ts";
+import { shownName, storedName } from "./file-names.ts";
+import { lstatSync, readlinkSync } from "./links.ts";
 
 const LINKS_MAX = 40;
 
@@ -17,6 +18,14 @@ export interface Places {
   placeOf(parts: readonly string[]): string;
   /** A link's target in the tree's names. */
   shown(target: string): string;
+}
+
+/** Of a tree that is one real folder. */
+export function placesBelow(root: string): Places {
+  return {
+    placeOf: (parts) => [root, ...parts.map(storedName)].join(sep),
+    shown: (real) => (real === root ? "/" : real.startsWith(root + sep) ? shownName(real.slice(root.length).replaceAll(sep, "/")) : real),
+  };
 }
 
 /** @returns the real path of what `name` leads to, whether it is there or not */
