@@ -144,7 +144,7 @@ async function trial(bin, lib, folder, signal) {
   const ctl = `ETCDCTL_ENDPOINTS=${endpoints.at(-1)} etcdctl`;
   const line = [
     String.raw`printf 'mod("b") = "0"\n\nput b 1\nget b\ndel c\n\n\n' | ${ctl} txn`,
-    ...["put c 1", "del c", "lease grant 60", "get a | sed s/1/2/"].map((words) => `${ctl} ${words}`),
+    ...["put c 1", "get a --from-key --limit 1", "del c", "lease grant 60", "get a | sed s/1/2/"].map((words) => `${ctl} ${words}`),
     "ls /etc; echo trial-$((1 + 2))",
   ];
   await window.call("terminal.input", { id, data: `${line.join("; ")}\r` });

@@ -13,7 +13,12 @@ export function comparesHold(view: ReadView, compares: readonly Compare[]): bool
 
 /** Over a range it must hold for every key. */
 function holds(view: ReadView, compare: Compare): boolean {
-  const { kvs } = view.range(compare.key, compare.rangeEnd, { limit: 0, revision: 0, countOnly: false });
+  const { kvs } = view.range(compare.key, compare.rangeEnd, {
+    limit: 0,
+    revision: 0,
+    countOnly: false,
+    keysOnly: compare.target !== Compare_CompareTarget.VALUE,
+  });
   if (kvs.length > 0) return kvs.every((kv) => agrees(compare, kv));
   // an absent value cannot be spelled, so no compare of values can mean it
   return compare.target !== Compare_CompareTarget.VALUE && agrees(compare, absent);

@@ -17,6 +17,9 @@ export interface KeyValuePair {
   readonly value: Buffer;
 }
 
+/** Is shown a pair where it lies in `bytes`: the value follows the key. */
+export type PairVisitor = (bytes: Buffer, keyStart: number, valueStart: number, valueEnd: number) => void;
+
 export interface BackendReader {
   /** The value now, buffered writes included; undefined where absent. The buffer must not be changed. */
   get(bucket: BucketName, key: Buffer): Buffer | undefined;
@@ -42,6 +45,8 @@ export interface BackendSnapshot {
 
 export interface Backend extends BackendReader {
   readonly path: string;
+  /** As `entries`, for millions of pairs: no buffers are made of them, and the event loop gets its turns. */
+  walk(bucket: BucketName, visit: PairVisitor): Promise<void>;
   put(bucket: BucketName, key: Buffer, value: Buffer): void;
   delete(bucket: BucketName, key: Buffer): void;
   /** Called inside every commit, before it is sealed: what it puts becomes part of that commit. One hook; set by the server. */
@@ -72,6 +77,6 @@ export interface BackendOptions {
   readonly batchLimit?: number;
   readonly meters?: DiskMeters;
   readonly readOnly?: boolean;
-  /** bytes of pages kept in memory; default 16 MiB */
+  /** bytes of pages kept in memory; default 4 MiB */
   readonly pageCacheBytes?: number;
 }

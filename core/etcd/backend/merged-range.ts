@@ -49,22 +49,15 @@ export function mergedRange(
 
 /** The buffered writes of a range in byte order; of one key, the one in the newest buffer. */
 function* overlayOf(buffers: readonly BucketBuffer[], start: Buffer, end: Buffer | undefined): Generator<BufferedWrite, undefined> {
-  const startName = start.toString("latin1");
-  const endName = end?.toString("latin1");
-  const sources = buffers.filter((buffer) => buffer.size > 0).map((buffer) => ({ buffer, names: buffer.sortedNames(), at: buffer.lowerBound(startName) }));
+  const sources = buffers.map((buffer) => ({ writes: buffer.writes, at: buffer.lowerBound(start) }));
   for (;;) {
-    let least: string | undefined;
-    let newest: BucketBuffer | undefined;
-    for (const source of sources) {
-      const name = source.names[source.at];
-      if (name === undefined || (endName !== undefined && name >= endName)) continue;
-      if (least === undefined || name < least) {
-        least = name;
-        newest = source.buffer;
-      }
+    let least: BufferedWrite | undefined;
+    for (const { writes, at } of sources) {
+      const write = writes[at];
+      if (write !== undefined && (least === undefined || compareKeys(write.key, least.key) < 0)) least = write;
     }
-    if (least === undefined || newest === undefined) return undefined;
-    for (const source of sources) if (source.names[source.at] === least) source.at++;
-    yield newest.get(least) as BufferedWrite;
+    if (least === undefined || (end !== undefined && compareKeys(least.key, end) >= 0)) return undefined;
+    for (const source of sources) if (source.at < source.writes.length && compareKeys(source.writes[source.at]!.key, least.key) === 0) source.at++;
+    yield least;
   }
 }

@@ -3,11 +3,12 @@ import { dirname } from "node:path";
 import type { Bucket } from "../bbolt/bucket.ts";
 import { Database } from "../bbolt/database.ts";
 import { BboltError } from "../bbolt/errors.ts";
+import { BUCKET_FLAG, type Page } from "../bbolt/page.ts";
 import type { Transaction } from "../bbolt/transaction.ts";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import { crc32c } from "../../ground/platform/crc32c.ts";
 import type { Disk, HeldLock } from "../../ground/platform/disk.ts";
-import { type Backend, type BackendOptions, type BackendSnapshot, type BucketName, bucketNames, type KeyValuePair } from "./backend.ts";
+import { type Backend, type BackendOptions, type BackendSnapshot, type BucketName, bucketNames, type KeyValuePair, type PairVisitor } from "./backend.ts";
 import { copyCompactly } from "./defragment.ts";
 import { hotCopy } from "./hot-copy.ts";
 import { mergedRange } from "./merged-range.ts";
@@ -21,8 +22,8 @@ const APPENDED_FILL_PERCENT = 0.9;
 const TURN_MS = 4;
 /** Writes between two looks at the clock. */
 const WRITES_PER_LOOK = 50;
-/** Bytes hashed before the event loop gets a turn. */
-const HASHED_BYTES_PER_TURN = 1024 * 1024;
+/** Bytes hashed or walked over before the event loop gets a turn. */
+const BYTES_PER_TURN = 1024 * 1024;
 /** Pairs that `entries` reads ahead. */
 const ENTRIES_AHEAD = 256;
 const nothing: Buffer = Buffer.alloc(0);
@@ -101,14 +102,8 @@ class BatchingBackend implements Backend {
   }
 
   get(bucket: BucketName, key: Buffer): Buffer | undefined {
-    const newest = this.active.bucket(bucket);
-    const older = this.inFlight?.bucket(bucket);
-    if (newest.size > 0 || (older !== undefined && older.size > 0)) {
-      const name = key.toString("latin1");
-      const write = newest.get(name) ?? older?.get(name);
-      if (write !== undefined) return write.value;
-    }
-    return this.stored(bucket)?.get(key);
+    const write = this.active.bucket(bucket).get(key) ?? this.inFlight?.bucket(bucket).get(key);
+    return write === undefined ? this.stored(bucket)?.get(key) : write.value;
   }
 
   range(bucket: BucketName, start: Buffer, end: Buffer | undefined, limit: number): KeyValuePair[] {
@@ -125,6 +120,24 @@ class BatchingBackend implements Backend {
       const last = pairs.at(-1);
       if (last === undefined || pairs.length < ENTRIES_AHEAD) return;
       from = Buffer.concat([last.key, Buffer.from([0])]);
+    }
+  }
+
+  async walk(bucket: BucketName, visit: PairVisitor): Promise<void> {
+    if ([this.active, this.inFlight].some((batch) => batch !== undefined && batch.bucket(bucket).writes.length > 0)) await this.commit();
+    this.mustBeOpen();
+    const transaction = this.database.beginRead();
+    try {
+      let bytes = 0;
+      for (const leaf of transaction.bucket(nameBytes.get(bucket)!)?.leaves() ?? []) {
+        showPairs(leaf, visit);
+        bytes += leaf.data.length;
+        if (bytes < BYTES_PER_TURN) continue;
+        bytes = 0;
+        await nextTurn();
+      }
+    } finally {
+      transaction.rollback();
     }
   }
 
@@ -217,7 +230,7 @@ class BatchingBackend implements Backend {
           if (ignore(bucketName, key)) continue;
           crc = crc32c(value, crc32c(key, crc));
           bytes += key.length + value.length;
-          if (bytes < HASHED_BYTES_PER_TURN) continue;
+          if (bytes < BYTES_PER_TURN) continue;
           bytes = 0;
           await nextTurn();
         }
@@ -382,18 +395,24 @@ export async function giveName(disk: Disk, lock: HeldLock, finished: string, pat
   }
 }
 
+function showPairs(leaf: Page, visit: PairVisitor): void {
+  for (let index = 0; index < leaf.count; index++) {
+    const keyStart = leaf.keyStartAt(index);
+    const valueStart = keyStart + leaf.keySizeAt(index);
+    if ((leaf.flagsAt(index) & BUCKET_FLAG) === 0) visit(leaf.data, keyStart, valueStart, valueStart + leaf.valueSizeAt(index));
+  }
+}
+
 /** Puts a batch into the tree, bucket after bucket, keys ascending, in parts so that the event loop turns. */
 async function writeBatch(transaction: Transaction, batch: WriteBuffer, clock: Clock): Promise<void> {
   let sinceLook = 0;
   let turnBegan = clock.monotonic();
   for (const name of bucketNames) {
-    const writes = batch.bucket(name);
-    if (writes.size === 0) continue;
+    const { writes } = batch.bucket(name);
+    if (writes.length === 0) continue;
     const bucket = transaction.root.createBucketIfAbsent(nameBytes.get(name) as Buffer);
     if (name === "key") bucket.fillPercent = APPENDED_FILL_PERCENT;
-    for (const keyName of writes.sortedNames()) {
-      const write = writes.get(keyName);
-      if (write === undefined) continue;
+    for (const write of writes) {
       if (write.value === undefined) bucket.delete(write.key);
       else bucket.put(write.key, write.value);
       if (++sinceLook < WRITES_PER_LOOK) continue;

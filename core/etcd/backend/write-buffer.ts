@@ -1,7 +1,8 @@
 /**
  * Writes that are not in the database yet, by bucket, in memory (etcd server/storage/backend/tx_buffer.go). Unlike etcd's it
- * also holds deletions, so that reads need no commit to see them. Keys are kept as latin1 strings, whose order is byte order.
+ * also holds deletions, so that reads need no commit to see them.
  */
+import { compareKeys } from "../bbolt/bytes.ts";
 import { type BucketName, bucketNames } from "./backend.ts";
 
 export interface BufferedWrite {
@@ -11,48 +12,40 @@ export interface BufferedWrite {
 }
 
 export class BucketBuffer {
-  private readonly writes = new Map<string, BufferedWrite>();
-  private names: string[] = [];
-  private ordered = true;
+  /** in the order of their keys, in which nearly all of them come */
+  readonly writes: BufferedWrite[] = [];
 
-  get size(): number {
-    return this.writes.size;
-  }
-
-  get(name: string): BufferedWrite | undefined {
-    return this.writes.get(name);
+  get(key: Buffer): BufferedWrite | undefined {
+    const at = this.search(key);
+    return at < 0 ? undefined : this.writes[at];
   }
 
   set(key: Buffer, value: Buffer | undefined): void {
-    const name = key.toString("latin1");
+    const at = this.search(key);
+    if (at >= 0) this.writes[at] = { key, value };
+    else if (~at === this.writes.length) this.writes.push({ key, value });
+    else this.writes.splice(~at, 0, { key, value });
+  }
+
+  /** Index of the first write whose key is not less. */
+  lowerBound(key: Buffer): number {
+    const at = this.search(key);
+    return at < 0 ? ~at : at;
+  }
+
+  /** Index of `key`, or the complement (~) of where it would go. The ends come first: writes lie behind the last, and reads before the first. */
+  private search(key: Buffer): number {
     const { writes } = this;
-    const before = writes.size;
-    writes.set(name, { key, value });
-    if (writes.size === before) return;
-    if (before > 0 && this.ordered && name < (this.names[before - 1] as string)) this.ordered = false;
-    this.names.push(name);
-  }
-
-  /** All names in byte order; valid until the next `set`. */
-  sortedNames(): readonly string[] {
-    if (!this.ordered) {
-      this.names.sort();
-      this.ordered = true;
-    }
-    return this.names;
-  }
-
-  /** Index of the first name not less than `name`. */
-  lowerBound(name: string): number {
-    const names = this.sortedNames();
     let low = 0;
-    let high = names.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if ((names[middle] as string) < name) low = middle + 1;
+    let high = writes.length;
+    if (high === 0 || compareKeys(writes[high - 1]!.key, key) < 0) return ~high;
+    for (let middle = 0; low < high; middle = (low + high) >>> 1) {
+      const order = compareKeys(writes[middle]!.key, key);
+      if (order === 0) return middle;
+      if (order < 0) low = middle + 1;
       else high = middle;
     }
-    return low;
+    return ~low;
   }
 }
 

@@ -168,6 +168,13 @@ export class Bucket implements CursorSource {
     for (let more = cursor.first(); more; more = cursor.next()) yield { key: cursor.key, value: cursor.value, isBucket: cursor.isBucket };
   }
 
+  /** Its leaves as they were last written, in byte order. */
+  *leaves(page = this.inline ?? this.pages.page(this.rootPage), depth = 0): IterableIterator<Page> {
+    if (depth > DEEPEST_TREE) throw tooDeep(this.pages, this.rootPage);
+    if (page.leaf) yield page;
+    else for (let index = 0; index < page.count; index++) yield* this.leaves(this.pages.page(page.pgidAt(index)), depth + 1);
+  }
+
   root(): Block {
     return this.node ?? this.inline ?? this.pages.page(this.rootPage);
   }

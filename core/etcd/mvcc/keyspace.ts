@@ -7,11 +7,11 @@ import type { Backend } from "../backend/backend.ts";
 import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { EMPTY, Writer } from "../../ground/proto/wire.ts";
 import type { RangeOptions, RangeResult } from "./api.ts";
-import type { KeyEntry } from "./key-entry.ts";
-import { KeyIndex } from "./key-index.ts";
-import { keyBytes, type KeyRange } from "./key-range.ts";
+import { keyString } from "./key-range.ts";
+import { KeyIndex } from "./keys/key-index.ts";
+import type { Entry } from "./keys/key-table.ts";
 import { RecordSlab } from "./record-slab.ts";
-import { encodeRevision, REVISION_BYTES, writeRevision } from "./revision.ts";
+import { REVISION_BYTES, writeRevision } from "./revision.ts";
 import { ValueCache } from "./value-cache.ts";
 
 /** The index says that a record exists which the backend does not have: the member must stop. */
@@ -29,95 +29,92 @@ class MissingRecordError extends Error {
 
 export class Keyspace {
   readonly index = new KeyIndex();
+  private readonly table = this.index.table;
   private readonly cache: ValueCache;
-  private readonly slab = new RecordSlab();
+  /** apart: what is written is let go with its batch, and one cached pair would keep its whole slab */
+  private readonly written = new RecordSlab();
+  private readonly cached = new RecordSlab();
+  private readonly sought = Buffer.alloc(REVISION_BYTES);
 
   constructor(
     readonly backend: Backend,
     cacheBytes: number,
   ) {
-    this.cache = new ValueCache(cacheBytes);
+    this.cache = new ValueCache(this.table, cacheBytes);
   }
 
   /** @param at revision to read at */
-  range(range: KeyRange, at: number, { limit, countOnly, keysOnly = false }: RangeOptions): Omit<RangeResult, "revision"> {
-    if (countOnly) return { kvs: [], count: this.index.count(range, at) };
+  range(key: Buffer, rangeEnd: Buffer, at: number, { limit, countOnly, keysOnly = false }: RangeOptions): Omit<RangeResult, "revision"> {
+    const { index, table } = this;
+    if (countOnly) return { kvs: [], count: index.count(key, rangeEnd, at) };
     const kvs: KeyValue[] = [];
     let cut = false;
-    this.index.scan(range, (entry) => {
-      const position = entry.liveAt(at);
+    index.scan(key, rangeEnd, (entry) => {
+      const position = table.liveAt(entry, at);
       if (position < 0) return true;
       cut = limit > 0 && kvs.length >= limit;
-      if (!cut) kvs.push(keysOnly && position === entry.newest ? withoutValue(entry) : this.pair(entry, position));
-      return !cut;
+      if (cut) return false;
+      if (position < table.newest(entry)) kvs.push(KeyValue.decode(this.record(entry, position)));
+      else kvs.push(keysOnly ? this.withoutValue(entry, position) : (this.cache.get(entry) ?? this.read(entry, position)));
+      return true;
     });
-    return { kvs, count: cut ? this.index.count(range, at) : kvs.length };
+    return { kvs, count: cut ? index.count(key, rangeEnd, at) : kvs.length };
   }
 
-  /** The pair of a key as of `at`. */
-  get(entry: KeyEntry, at: number): KeyValue | undefined {
-    const position = entry.liveAt(at);
-    return position < 0 ? undefined : this.pair(entry, position);
+  /** The keys of a range that exist now. */
+  living(key: Buffer, rangeEnd: Buffer): Buffer[] {
+    const keys: Buffer[] = [];
+    this.index.scan(key, rangeEnd, (entry) => {
+      if (!this.table.isDead(entry)) keys.push(this.table.key(entry));
+      return true;
+    });
+    return keys;
   }
 
   /** Writes a record. @returns it */
-  put(key: string, keyBytes: Buffer, value: Buffer, lease: bigint, main: number, sub: number): Buffer {
-    const entry = this.index.put(key, main, sub);
-    entry.lease = lease;
-    const kv: KeyValue = { key: keyBytes, createRevision: entry.created, modRevision: main, version: entry.version, value, lease };
-    const record = this.encode(kv);
-    this.backend.put("key", this.revisionKey(main, sub, false), record);
-    this.cache.hold(entry, record);
-    return record;
+  put(key: Buffer, value: Buffer, lease: bigint, main: number, sub: number): Buffer {
+    const { table } = this;
+    const entry = this.index.record(key, main, sub, false);
+    this.cache.release(entry);
+    table.setLease(entry, lease);
+    return this.write({ key, createRevision: table.created(entry), modRevision: main, version: table.version(entry), value, lease }, main, sub, false);
   }
 
   /** Writes a tombstone. @returns its record: the key alone */
-  delete(entry: KeyEntry, main: number, sub: number): Buffer {
-    this.cache.release(entry);
-    this.index.tombstone(entry, main, sub);
-    const record = this.encode(KeyValue.create({ key: keyBytes(entry.key) }));
-    this.backend.put("key", this.revisionKey(main, sub, true), record);
+  delete(key: Buffer, main: number, sub: number): Buffer {
+    this.cache.release(this.index.record(key, main, sub, true));
+    return this.write({ key, createRevision: 0, modRevision: 0, version: 0, value: EMPTY, lease: 0n }, main, sub, true);
+  }
+
+  private write(kv: KeyValue, main: number, sub: number, dead: boolean): Buffer {
+    const revision = this.written.take(dead ? REVISION_BYTES + 1 : REVISION_BYTES);
+    writeRevision(revision, 0, main, sub, dead);
+    const record = this.written.take(KeyValue.size(kv));
+    KeyValue.write(kv, new Writer(record));
+    this.backend.put("key", revision, record);
     return record;
   }
 
-  /** Forgets what is not reachable past a compaction; the records stay in the backend. */
-  compact(at: number, drop: (main: number, sub: number, dead: boolean) => void): void {
-    this.index.compact(at, drop, (entry) => this.cache.release(entry));
-  }
-
-  private pair(entry: KeyEntry, position: number): KeyValue {
-    if (position < entry.newest) return KeyValue.decode(this.record(entry, entry.mainAt(position), entry.subAt(position)));
-    const { cached } = entry;
-    if (cached !== undefined && !Buffer.isBuffer(cached)) {
-      entry.usedAgain = true;
-      return cached;
-    }
+  private read(entry: Entry, newest: number): KeyValue {
     // a copy: a view would keep a whole page of the backend alive
-    const kv = KeyValue.decode(cached ?? this.slab.copy(this.record(entry, entry.main, entry.sub)));
+    const kv = KeyValue.decode(this.cached.copy(this.record(entry, newest)));
     this.cache.hold(entry, kv);
     return kv;
   }
 
-  private record(entry: KeyEntry, main: number, sub: number): Buffer {
-    const record = this.backend.get("key", encodeRevision(main, sub));
-    if (record === undefined) throw new MissingRecordError(entry.key, main, sub);
+  /** Of its newest revision the index knows all but the value. */
+  private withoutValue(entry: Entry, newest: number): KeyValue {
+    const { table } = this;
+    const modRevision = table.mainAt(entry, newest);
+    return { key: table.key(entry), createRevision: table.created(entry), modRevision, version: table.version(entry), value: EMPTY, lease: table.lease(entry) };
+  }
+
+  private record(entry: Entry, position: number): Buffer {
+    const main = this.table.mainAt(entry, position);
+    const sub = this.table.subAt(entry, position);
+    writeRevision(this.sought, 0, main, sub, false);
+    const record = this.backend.get("key", this.sought);
+    if (record === undefined) throw new MissingRecordError(keyString(this.table.key(entry)), main, sub);
     return record;
   }
-
-  private encode(kv: KeyValue): Buffer {
-    const record = this.slab.take(KeyValue.size(kv));
-    KeyValue.write(kv, new Writer(record));
-    return record;
-  }
-
-  private revisionKey(main: number, sub: number, dead: boolean): Buffer {
-    const key = this.slab.take(dead ? REVISION_BYTES + 1 : REVISION_BYTES);
-    writeRevision(key, 0, main, sub, dead);
-    return key;
-  }
-}
-
-/** Of its newest revision the index knows all but the value. */
-function withoutValue({ key, created, main, version, lease }: KeyEntry): KeyValue {
-  return { key: keyBytes(key), createRevision: created, modRevision: main, version, value: EMPTY, lease };
 }

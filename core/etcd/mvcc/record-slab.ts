@@ -8,13 +8,13 @@ const SLAB_BYTES = 64 * 1024;
 const OWN_BUFFER_BYTES = 16 * 1024;
 
 export class RecordSlab {
-  private slab = Buffer.allocUnsafeSlow(SLAB_BYTES);
+  private slab = Buffer.alloc(0);
   private used = 0;
 
   /** An uninitialised buffer of `size` bytes. */
   take(size: number): Buffer {
     if (size > OWN_BUFFER_BYTES) return Buffer.allocUnsafeSlow(size);
-    if (this.used + size > SLAB_BYTES) {
+    if (this.used + size > this.slab.length) {
       this.slab = Buffer.allocUnsafeSlow(SLAB_BYTES);
       this.used = 0;
     }
@@ -26,7 +26,7 @@ export class RecordSlab {
   /** A copy of `bytes`. */
   copy(bytes: Buffer): Buffer {
     const buffer = this.take(bytes.length);
-    bytes.copy(buffer);
+    buffer.set(bytes);
     return buffer;
   }
 }

@@ -1,12 +1,13 @@
 /** Reads bucket `key` into memory (etcd server/storage/mvcc/kvstore.go, restore). */
 import type { Backend, BucketName } from "../backend/backend.ts";
 import { RecordError } from "../backend/number-record.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
 import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { EMPTY, Reader } from "../../ground/proto/wire.ts";
 import { keyString } from "./key-range.ts";
+import { SUB_MAX } from "./keys/key-table.ts";
 import { Keyspace } from "./keyspace.ts";
 import { finishedCompactKey, scheduledCompactKey } from "./compactor.ts";
-import { checkRevision, isTombstone, mainOf, subOf } from "./revision.ts";
+import { isRevision, isTombstone, mainOf, subOf } from "./revision.ts";
 
 export interface RestoredKeyspace {
   readonly keyspace: Keyspace;
@@ -19,44 +20,53 @@ export interface RestoredKeyspace {
   readonly leases: ReadonlyMap<string, bigint>;
 }
 
-const RECORDS_PER_TURN = 10_000;
-
 /** @throws RecordError a key of the bucket is no revision; WireError a record is no KeyValue */
-export async function restoreKeyspace(backend: Backend, clock: Clock, cacheBytes: number): Promise<RestoredKeyspace> {
+export async function restoreKeyspace(backend: Backend, cacheBytes: number): Promise<RestoredKeyspace> {
   const keyspace = new Keyspace(backend, cacheBytes);
   const leases = new Map<string, bigint>();
   const finished = readMark(backend, finishedCompactKey) ?? -1;
   const scheduled = readMark(backend, scheduledCompactKey) ?? 0;
   let revision = Math.max(1, finished, scheduled);
-  let records = 0;
-  for (const { key, value } of backend.entries("key")) {
-    revision = Math.max(revision, restoreRecord(keyspace, leases, key, value));
-    if (++records % RECORDS_PER_TURN === 0) await new Promise<void>((resolve) => clock.after(0, resolve));
-  }
+  const { index } = keyspace;
+  await backend.walk("key", (bytes, keyStart, valueStart, valueEnd) => {
+    const main = mainOf(bytes, keyStart);
+    const sub = subOf(bytes, keyStart);
+    if (!isRevision(bytes, keyStart, valueStart) || sub > SUB_MAX) throw noRevision("key", bytes.subarray(keyStart, valueStart));
+    const dead = isTombstone(bytes, keyStart, valueStart);
+    const { key, createRevision, version, lease } = withoutValue(bytes, valueStart, valueEnd);
+    const entry = index.record(key, main, sub, dead, createRevision, version);
+    if (!dead && lease !== 0n) leases.set(keyString(key), lease);
+    else if (leases.size > 0 && index.table.lease(entry) !== 0n) leases.delete(keyString(key));
+    index.table.setLease(entry, lease);
+    revision = Math.max(revision, main);
+  });
   return { keyspace, revision, compactRevision: finished, unfinishedCompaction: scheduled > finished ? scheduled : 0, leases };
 }
 
 /** @throws RecordError */
 export function mustBeRevision(bucket: BucketName, key: Buffer, revision: Buffer): void {
-  try {
-    checkRevision(revision);
-  } catch (error) {
-    throw new RecordError(bucket, key, `no revision: ${JSON.stringify(revision.toString("hex"))}`, { cause: error });
-  }
+  if (!isRevision(revision)) throw noRevision(bucket, key, revision);
 }
 
-/** @returns the record's main revision */
-function restoreRecord(keyspace: Keyspace, leases: Map<string, bigint>, key: Buffer, value: Buffer): number {
-  mustBeRevision("key", key, key);
-  const main = mainOf(key);
-  const sub = subOf(key);
-  const dead = isTombstone(key);
-  const kv = KeyValue.decode(value);
-  const name = keyString(kv.key);
-  keyspace.index.restore(name, main, sub, dead ? 0 : kv.createRevision, dead ? 1 : kv.version, dead).lease = kv.lease;
-  if (!dead && kv.lease !== 0n) leases.set(name, kv.lease);
-  else if (leases.size > 0) leases.delete(name);
-  return main;
+function noRevision(bucket: BucketName, key: Buffer, revision = key): RecordError {
+  return new RecordError(bucket, key, `no revision: ${JSON.stringify(revision.toString("hex"))}`);
+}
+
+/** The generated codec's work, but for the views that it would make of record and value: a start reads millions. */
+function withoutValue(bytes: Buffer, start: number, end: number): KeyValue {
+  const reader = new Reader(bytes);
+  const kv: KeyValue = { key: EMPTY, createRevision: 0, modRevision: 0, version: 0, value: EMPTY, lease: 0n };
+  for (reader.position = start; reader.position < end;) {
+    const field = reader.uint(end);
+    if (field === 10) kv.key = reader.bytes(end);
+    else if (field === 16) kv.createRevision = reader.int(end);
+    else if (field === 24) kv.modRevision = reader.int(end);
+    else if (field === 32) kv.version = reader.int(end);
+    else if (field === 42) reader.position = reader.delimited(end);
+    else if (field === 48) kv.lease = BigInt.asIntN(64, reader.big(end));
+    else reader.skip(field, end, KeyValue);
+  }
+  return kv;
 }
 
 function readMark(backend: Backend, key: Buffer): number | undefined {

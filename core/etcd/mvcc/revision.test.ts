@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { RevisionSet, checkRevision, encodeRevision, isTombstone, mainOf, packRevision, subOf, unpackMain, unpackSub } from "./revision.ts";
+import { RevisionSet, encodeRevision, isRevision, isTombstone, mainOf, packRevision, subOf, unpackMain, unpackSub } from "./revision.ts";
 
 const count = fc.maxSafeNat();
 
@@ -14,7 +14,7 @@ describe("revision", () => {
     fc.assert(
       fc.property(count, count, fc.boolean(), (main, sub, dead) => {
         const key = encodeRevision(main, sub, dead);
-        checkRevision(key);
+        expect(isRevision(key)).toBe(true);
         expect([mainOf(key), subOf(key), isTombstone(key)]).toEqual([main, sub, dead]);
       }),
     );
@@ -31,7 +31,7 @@ describe("revision", () => {
   it.each(["", "00", "00000000000000025f000000000000000000", "00000000000000026f0000000000000000", "ffffffffffffffff5f0000000000000000"])(
     "is not what %s says",
     (hex) => {
-      expect(() => checkRevision(Buffer.from(hex, "hex"))).toThrow("not a revision");
+      expect(isRevision(Buffer.from(hex, "hex"))).toBe(false);
     },
   );
 

@@ -29,24 +29,23 @@ export function encodeRevision(main: number, sub: number, dead = false): Buffer 
   return buffer;
 }
 
-export function mainOf(key: Buffer): number {
-  return readUint64(key, 0);
+/** These three take a record's key, or more bytes and where it lies in them. */
+export function mainOf(key: Buffer, start = 0): number {
+  return readUint64(key, start);
 }
 
-export function subOf(key: Buffer): number {
-  return readUint64(key, 9);
+export function subOf(key: Buffer, start = 0): number {
+  return readUint64(key, start + 9);
 }
 
-export function isTombstone(key: Buffer): boolean {
-  return key.length === REVISION_BYTES + 1 && key[REVISION_BYTES] === TOMBSTONE;
+export function isTombstone(key: Buffer, start = 0, end = key.length): boolean {
+  return end - start === REVISION_BYTES + 1 && key[end - 1] === TOMBSTONE;
 }
 
-/** @throws RangeError what stands there is no revision this program can count to */
-export function checkRevision(key: Buffer): void {
-  const sane = (key.length === REVISION_BYTES || isTombstone(key)) && key[8] === UNDERSCORE;
-  if (!sane || !Number.isSafeInteger(mainOf(key)) || !Number.isSafeInteger(subOf(key))) {
-    throw new RangeError(`mvcc: not a revision: ${key.toString("hex")}`);
-  }
+/** Whether it is a revision, and one that this program can count to. */
+export function isRevision(key: Buffer, start = 0, end = key.length): boolean {
+  const sane = (end - start === REVISION_BYTES || isTombstone(key, start, end)) && key[start + 8] === UNDERSCORE;
+  return sane && Number.isSafeInteger(mainOf(key, start)) && Number.isSafeInteger(subOf(key, start));
 }
 
 function writeUint64(target: Buffer, offset: number, value: number): void {
@@ -63,7 +62,11 @@ function writeUint64(target: Buffer, offset: number, value: number): void {
 }
 
 function readUint64(source: Buffer, offset: number): number {
-  return source.readUInt32BE(offset) * TWO_32 + source.readUInt32BE(offset + 4);
+  return readUint32(source, offset) * TWO_32 + readUint32(source, offset + 4);
+}
+
+function readUint32(source: Buffer, offset: number): number {
+  return ((source[offset]! << 24) | (source[offset + 1]! << 16) | (source[offset + 2]! << 8) | source[offset + 3]!) >>> 0;
 }
 
 /** Revisions in one number, for sets and for sorting: exact while sub < 4096 and main < 2^41. */

@@ -7,7 +7,7 @@ import type { Event } from "../../ground/proto/gen/mvccpb.ts";
 import type { KvHash, LeaseAttachments, RangeOptions, RangeResult, Store, WatchClient, WatcherState, WatchStream, WriteTransaction } from "./api.ts";
 import { CompactionStoppedError, Compactor, DroppedRevisions } from "./compactor.ts";
 import { hashRecords } from "./hash-kv.ts";
-import { keyBytes, keyRange } from "./key-range.ts";
+import { keyBytes } from "./key-range.ts";
 import type { Keyspace } from "./keyspace.ts";
 import { restoreKeyspace, type RestoredKeyspace } from "./restore-keyspace.ts";
 import { RevisionSet, encodeRevision } from "./revision.ts";
@@ -48,7 +48,7 @@ interface FinishedCompaction {
 
 /** Opens the store over a backend and resumes a compaction that was cut short. */
 export async function openStore(options: StoreOptions): Promise<MvccStore> {
-  return new MvccStore(options, await restoreKeyspace(options.backend, options.clock, cacheBytes(options)));
+  return new MvccStore(options, await restoreKeyspace(options.backend, cacheBytes(options)));
 }
 
 /** Hashes of the last compactions that are kept. */
@@ -97,7 +97,7 @@ export class MvccStore implements Store {
 
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult {
     this.meters.ranges++;
-    return readRange(this.keyspace, keyRange(key, rangeEnd), options, this.current, this.compacted);
+    return readRange(this.keyspace, key, rangeEnd, options, this.current, this.compacted);
   }
 
   write(): WriteTransaction {
@@ -157,7 +157,7 @@ export class MvccStore implements Store {
   }
 
   async restore(backend: Backend): Promise<void> {
-    const restored = await restoreKeyspace(backend, this.options.clock, cacheBytes(this.options));
+    const restored = await restoreKeyspace(backend, cacheBytes(this.options));
     this.compactor.stop();
     const seen = this.current;
     this.keyspace = restored.keyspace;
@@ -182,7 +182,7 @@ export class MvccStore implements Store {
     this.current = transaction.revision();
     if (!this.hub.isListening && this.listeners.size === 0) return;
     const events = transaction.events();
-    this.hub.notify(this.current, transaction.keys, events);
+    this.hub.notify(this.current, events);
     for (const listener of this.listeners) listener(this.current, events);
   }
 
@@ -199,7 +199,7 @@ export class MvccStore implements Store {
     this.compacted = revision;
     const dropped = new DroppedRevisions();
     const begun = this.options.clock.monotonic();
-    this.keyspace.compact(revision, (main, sub, dead) => dropped.add(main, sub, dead));
+    this.keyspace.index.compact(revision, (main, sub, dead) => dropped.add(main, sub, dead));
     this.meters.indexCompaction.observe(this.options.clock.monotonic() - begun);
     return this.compactor.schedule(revision, dropped, Promise.allSettled([...this.hashing, ...before]));
   }

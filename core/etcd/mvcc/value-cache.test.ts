@@ -1,48 +1,46 @@
 import { expect, it } from "vitest";
 import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { KeyEntry } from "./key-entry.ts";
+import { KeyTable } from "./keys/key-table.ts";
 import { ValueCache } from "./value-cache.ts";
 
-const pair = (): KeyValue => KeyValue.create({ key: Buffer.alloc(10), value: Buffer.alloc(90) });
-const entries = (count: number): KeyEntry[] => Array.from({ length: count }, (_, index) => new KeyEntry(String(index), 2, 0, 2, 1, false));
-const held = (all: readonly KeyEntry[]): string => all.flatMap((entry) => (entry.cached === undefined ? [] : [entry.key])).join();
+/** Each pair costs 400. */
+function cacheOf(budget: number, keys: number) {
+  const table = new KeyTable();
+  const cache = new ValueCache(table, budget);
+  const entries = Array.from({ length: keys }, (_, number) => table.add(Buffer.from(String(number))));
+  const hold = (number: number, bytes = 100): void => cache.hold(entries[number]!, KeyValue.create({ version: number, value: Buffer.alloc(bytes) }));
+  // by the tags: asking the cache would count as a use
+  const held = (): number[] => entries.flatMap((entry, number) => (table.tag(entry) === 0 ? [] : [number]));
+  return { cache, entries, hold, held };
+}
 
-it("holds as many pairs as its budget allows, newest first, and those used again longer", () => {
-  const cache = new ValueCache(1250);
-  const all = entries(6);
-  for (const entry of all.slice(0, 3)) cache.hold(entry, pair());
-  expect(held(all)).toBe("0,1,2");
-  cache.hold(all[0]!, pair());
-  cache.hold(all[3]!, pair());
-  expect(held(all)).toBe("0,2,3");
-  cache.release(all[2]!);
-  cache.hold(all[4]!, pair());
-  expect(held(all)).toBe("0,3,4");
-  cache.hold(all[5]!, pair());
-  expect(held(all)).toBe("0,4,5");
+it("holds as many pairs as its budget allows, and those that were used longer", () => {
+  const { cache, entries, hold, held } = cacheOf(1250, 6);
+  for (const number of [0, 1, 2]) hold(number);
+  expect(cache.get(entries[0]!)?.version).toBe(0);
+  hold(3);
+  expect(held()).toEqual([0, 2, 3]);
+  cache.release(entries[2]!);
+  hold(4);
+  expect(held()).toEqual([0, 3, 4]);
 });
 
-it("holds nothing larger than its budget, and takes back what was let go", () => {
-  const cache = new ValueCache(500);
-  const [first, second] = entries(2) as [KeyEntry, KeyEntry];
-  cache.hold(first, KeyValue.create({ value: Buffer.alloc(1000) }));
-  expect(first.cached).toBeUndefined();
-  cache.hold(first, pair());
-  cache.hold(second, pair());
-  cache.hold(first, pair());
-  expect([first.cached === undefined, second.cached === undefined]).toEqual([false, true]);
+it("holds nothing larger than its budget, and lets nothing go for it", () => {
+  const { hold, held } = cacheOf(500, 2);
+  hold(0);
+  hold(1, 1000);
+  expect(held()).toEqual([0]);
 });
 
-it.each([40_000, 1e9])("keeps its queue short however many pairs come and go, with a budget of %d", (budget) => {
-  const cache = new ValueCache(budget);
-  const all = entries(100);
-  for (let round = 0; round < 500; round++) {
-    for (const entry of entries(40)) {
-      cache.hold(entry, pair());
-      cache.release(entry);
-    }
-    for (const entry of all) cache.hold(entry, pair());
+it("gives each entry its own pair, however they come and go", () => {
+  const { cache, entries, hold, held } = cacheOf(40_000, 300);
+  for (let step = 0; step < 20_000; step++) {
+    const number = (Math.imul(step, 0x9e_37_79_b1) >>> 8) % entries.length;
+    const pair = cache.get(entries[number]!);
+    if (pair === undefined) hold(number);
+    else if (pair.version !== number) throw new Error(`${number} has the pair of ${pair.version}`);
+    else if (step % 3 === 0) cache.release(entries[number]!);
   }
-  expect((cache as unknown as { queue: unknown[] }).queue.length).toBeLessThan(5000);
-  expect(held(all).split(",").length).toBeGreaterThan(90);
+  expect(held().length).toBeGreaterThan(90);
+  expect(held().length).toBeLessThanOrEqual(100);
 });

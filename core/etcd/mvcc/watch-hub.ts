@@ -109,20 +109,20 @@ export class WatchHub {
     return this.synced.size > 0;
   }
 
-  /** Hands out the events of one finished transaction. `keys` are the events' keys. */
-  notify(revision: number, keys: readonly string[], events: readonly Event[]): void {
+  /** Hands out the events of one finished transaction. */
+  notify(revision: number, events: readonly Event[]): void {
     const touched: Watcher[] = [];
     if (events.length === 1) {
       // the usual case: all watchers get one and the same list, which is encoded once for all of them
       const event = events[0]!;
-      this.synced.watching(keys[0]!, (watcher) => {
+      this.synced.watching(keyString(event.kv!.key), (watcher) => {
         if (watcher.minRevision <= revision && watcher.wants(event)) touched.push(watcher);
       });
       for (const watcher of touched) this.tell(watcher, events, revision);
       return;
     }
-    for (const [index, event] of events.entries()) {
-      this.synced.watching(keys[index]!, (watcher) => {
+    for (const event of events) {
+      this.synced.watching(keyString(event.kv!.key), (watcher) => {
         if (watcher.minRevision <= revision && watcher.wants(event) && watcher.gather(event)) touched.push(watcher);
       });
     }

@@ -2,26 +2,22 @@
 import { type Event, Event_EventType, KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
 import type { LeaseAttachments, RangeOptions, RangeResult, WriteTransaction } from "./api.ts";
-import { keyBytes, keyRange, keyString, type KeyRange } from "./key-range.ts";
-import type { KeyEntry } from "./key-entry.ts";
 import type { Keyspace } from "./keyspace.ts";
 
 /** Shared: an array that grows from nothing takes room for sixteen at once, and nearly all transactions change one key. */
 const nothing: never[] = [];
 
 /** Checks and reads for anything that reads at a revision: `current` is the newest one the reader may see. */
-export function readRange(keyspace: Keyspace, range: KeyRange, options: RangeOptions, current: number, compacted: number): RangeResult {
+export function readRange(keyspace: Keyspace, key: Buffer, rangeEnd: Buffer, options: RangeOptions, current: number, compacted: number): RangeResult {
   if (options.revision > current) throw new EtcdError("FutureRevision");
   const at = options.revision <= 0 ? current : options.revision;
   if (at < compacted) throw new EtcdError("Compacted");
-  const { kvs, count } = keyspace.range(range, at, options);
+  const { kvs, count } = keyspace.range(key, rangeEnd, at, options);
   return { kvs, count, revision: current };
 }
 
 export class StoreTransaction implements WriteTransaction {
-  /** the changed keys, one for each change */
-  keys: string[] = nothing;
-  /** what was written of each: most are never looked at again, so they are not decoded */
+  /** what was written of each change: most are never looked at again, so they are not decoded */
   private records: Buffer[] = nothing;
   puts = 0;
   deletes = 0;
@@ -62,7 +58,7 @@ export class StoreTransaction implements WriteTransaction {
 
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult {
     this.ranges++;
-    return readRange(this.keyspace, keyRange(key, rangeEnd), options, this.revision(), this.compacted);
+    return readRange(this.keyspace, key, rangeEnd, options, this.revision(), this.compacted);
   }
 
   put(key: Buffer, value: Buffer, lease: bigint): number {
@@ -71,22 +67,17 @@ export class StoreTransaction implements WriteTransaction {
     // first what can fail, so that a failure changes nothing
     if (lease !== 0n) this.leases.attach(lease, key);
     if (before !== 0n && before !== lease) this.leases.detach(before, key);
-    const name = keyString(key);
     this.puts++;
     this.putBytes += key.length + value.length;
-    this.remember(name, this.keyspace.put(name, key, value, lease, this.begin + 1, this.changes));
+    this.remember(this.keyspace.put(key, value, lease, this.begin + 1, this.changes));
     return this.begin + 1;
   }
 
   deleteRange(key: Buffer, rangeEnd: Buffer): { deleted: number; revision: number } {
     this.checkOpen();
     this.deletes++;
-    const living: KeyEntry[] = [];
-    this.keyspace.index.scan(keyRange(key, rangeEnd), (entry) => {
-      if (!entry.dead) living.push(entry);
-      return true;
-    });
-    for (const entry of living) this.deleteOne(entry);
+    const living = this.keyspace.living(key, rangeEnd);
+    for (const one of living) this.deleteOne(one);
     return { deleted: living.length, revision: this.revision() };
   }
 
@@ -96,22 +87,16 @@ export class StoreTransaction implements WriteTransaction {
     this.finish(this);
   }
 
-  private deleteOne(entry: KeyEntry): void {
-    const record = this.keyspace.delete(entry, this.begin + 1, this.changes);
-    const key = keyBytes(entry.key);
+  private deleteOne(key: Buffer): void {
+    const record = this.keyspace.delete(key, this.begin + 1, this.changes);
     const lease = this.leases.leaseOf(key);
     if (lease !== 0n) this.leases.detach(lease, key);
-    this.remember(entry.key, record);
+    this.remember(record);
   }
 
-  private remember(key: string, record: Buffer): void {
-    if (this.changes === 0) {
-      this.keys = [key];
-      this.records = [record];
-    } else {
-      this.keys.push(key);
-      this.records.push(record);
-    }
+  private remember(record: Buffer): void {
+    if (this.changes === 0) this.records = [record];
+    else this.records.push(record);
   }
 
   private checkOpen(): void {

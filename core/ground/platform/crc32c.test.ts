@@ -20,7 +20,7 @@ describe("crc32c", () => {
   });
 
   it("agrees with the definition at every length around the slices", () => {
-    for (let length = 0; length < 70; length++) {
+    for (let length = 0; length < 200; length++) {
       const bytes = Buffer.from(Array.from({ length }, (_, i) => (i * 37 + length * 11) & 0xff));
       expect(crc32c(bytes)).toBe(byDefinition(bytes));
     }

@@ -4,6 +4,8 @@
  */
 
 const slices = buildSlices();
+/** Fewer bytes are not worth a view. */
+const SLICED_BYTES_MIN = 96;
 
 function buildSlices(): Int32Array {
   const tables = new Int32Array(8 * 256);
@@ -30,18 +32,21 @@ export function crc32c(bytes: Uint8Array, seed = 0): number {
   const length = bytes.length;
   let crc = ~seed;
   let at = 0;
-  // the casts only tell the compiler what the loop bounds already say
-  for (const last = length - 8; at <= last; at += 8) {
-    const low = crc ^ ((bytes[at] as number) | ((bytes[at + 1] as number) << 8) | ((bytes[at + 2] as number) << 16) | ((bytes[at + 3] as number) << 24));
-    crc =
-      (tables[1792 + (low & 0xff)] as number) ^
-      (tables[1536 + ((low >>> 8) & 0xff)] as number) ^
-      (tables[1280 + ((low >>> 16) & 0xff)] as number) ^
-      (tables[1024 + (low >>> 24)] as number) ^
-      (tables[768 + (bytes[at + 4] as number)] as number) ^
-      (tables[512 + (bytes[at + 5] as number)] as number) ^
-      (tables[256 + (bytes[at + 6] as number)] as number) ^
-      (tables[bytes[at + 7] as number] as number);
+  if (length >= SLICED_BYTES_MIN) {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, length);
+    for (const last = length - 8; at <= last; at += 8) {
+      const low = crc ^ view.getInt32(at, true);
+      const high = view.getInt32(at + 4, true);
+      crc =
+        tables[1792 + (low & 0xff)]! ^
+        tables[1536 + ((low >>> 8) & 0xff)]! ^
+        tables[1280 + ((low >>> 16) & 0xff)]! ^
+        tables[1024 + (low >>> 24)]! ^
+        tables[768 + (high & 0xff)]! ^
+        tables[512 + ((high >>> 8) & 0xff)]! ^
+        tables[256 + ((high >>> 16) & 0xff)]! ^
+        tables[high >>> 24]!;
+    }
   }
   for (; at < length; at++) crc = (crc >>> 8) ^ (tables[(crc ^ (bytes[at] as number)) & 0xff] as number);
   return ~crc >>> 0;

@@ -1,6 +1,6 @@
 /** The records of a database's bucket `key`, in turns, so that a large file does not keep others waiting. */
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
-import { checkRevision, isTombstone, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
+import { isRevision, isTombstone, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
 import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { WireError } from "../../ground/proto/wire.ts";
 import { UnreadableRecord } from "../library/damage.ts";
@@ -36,11 +36,10 @@ export async function* keyRecords(transaction: Transaction): AsyncGenerator<KeyR
 }
 
 function read(key: Buffer, value: Buffer): KeyValue {
+  if (!isRevision(key)) throw new UnreadableRecord("key", key, "a revision", `${key.length} bytes`);
   try {
-    checkRevision(key);
     return KeyValue.decode(value);
   } catch (error) {
-    if (error instanceof RangeError) throw new UnreadableRecord("key", key, "a revision", `${key.length} bytes`, { cause: error });
     if (error instanceof WireError) throw new UnreadableRecord("key", key, "an mvccpb.KeyValue", error.message, { cause: error });
     throw error;
   }

@@ -1,45 +1,45 @@
-/** A Backend without a file, for tests: ordered maps, commits that only run the hook. */
-import { bucketNames, type Backend, type BackendSnapshot, type BucketName, type KeyValuePair } from "../../backend/backend.ts";
+/** A Backend without a file, for tests: one batch that is never written, commits that only run the hook. */
+import { bucketNames, type Backend, type BackendSnapshot, type BucketName, type KeyValuePair, type PairVisitor } from "../../backend/backend.ts";
 import { crc32c } from "../../../ground/platform/crc32c.ts";
-import { keyString } from "../key-range.ts";
-import { OrderedMap } from "../ordered-map.ts";
+import { mergedRange } from "../../backend/merged-range.ts";
+import { WriteBuffer } from "../../backend/write-buffer.ts";
 
 type CommitHook = (put: (bucket: BucketName, key: Buffer, value: Buffer) => void) => void;
 
 export class MemoryBackend implements Backend {
   readonly path = "memory";
   commits = 0;
-  private readonly buckets = new Map<BucketName, OrderedMap<KeyValuePair>>(bucketNames.map((name) => [name, new OrderedMap()]));
+  private readonly buckets = new WriteBuffer();
   private hook: CommitHook | undefined = undefined;
   private operations = 0;
   private bytes = 0;
 
   get(bucket: BucketName, key: Buffer): Buffer | undefined {
-    return this.bucket(bucket).get(keyString(key))?.value;
+    return this.buckets.bucket(bucket).get(key)?.value;
   }
 
   range(bucket: BucketName, start: Buffer, end: Buffer | undefined, limit: number): KeyValuePair[] {
-    const pairs: KeyValuePair[] = [];
-    this.bucket(bucket).scan(keyString(start), end && keyString(end), (pair) => {
-      pairs.push(pair);
-      return limit === 0 || pairs.length < limit;
-    });
-    return pairs;
+    return mergedRange(undefined, [this.buckets.bucket(bucket)], start, end, limit);
   }
 
   entries(bucket: BucketName): IterableIterator<KeyValuePair> {
     return this.range(bucket, Buffer.alloc(0), undefined, 0)[Symbol.iterator]();
   }
 
+  walk(bucket: BucketName, visit: PairVisitor): Promise<void> {
+    for (const { key, value } of this.entries(bucket)) visit(Buffer.concat([key, value]), 0, key.length, key.length + value.length);
+    return Promise.resolve();
+  }
+
   put(bucket: BucketName, key: Buffer, value: Buffer): void {
     this.operations++;
     this.bytes += key.length + value.length;
-    this.set(bucket, key, value);
+    this.buckets.set(bucket, key, value);
   }
 
   delete(bucket: BucketName, key: Buffer): void {
     this.operations++;
-    this.bucket(bucket).delete(keyString(key));
+    this.buckets.set(bucket, key, undefined);
   }
 
   onCommit(hook: CommitHook): void {
@@ -47,7 +47,7 @@ export class MemoryBackend implements Backend {
   }
 
   commit(): Promise<void> {
-    this.hook?.((bucket, key, value) => this.set(bucket, key, value));
+    this.hook?.((bucket, key, value) => this.buckets.set(bucket, key, value));
     this.operations = 0;
     this.commits++;
     return Promise.resolve();
@@ -75,12 +75,9 @@ export class MemoryBackend implements Backend {
 
   hash(ignore: (bucket: string, key: Buffer) => boolean): Promise<number> {
     let hash = 0;
-    for (const [name, bucket] of this.buckets) {
+    for (const name of bucketNames) {
       hash = crc32c(Buffer.from(name), hash);
-      bucket.scan("", undefined, ({ key, value }) => {
-        if (!ignore(name, key)) hash = crc32c(value, crc32c(key, hash));
-        return true;
-      });
+      for (const { key, value } of this.entries(name)) if (!ignore(name, key)) hash = crc32c(value, crc32c(key, hash));
     }
     return Promise.resolve(hash);
   }
@@ -102,14 +99,5 @@ export class MemoryBackend implements Backend {
     const copy = new MemoryBackend();
     for (const name of bucketNames) for (const { key, value } of this.entries(name)) copy.put(name, key, value);
     return copy;
-  }
-
-  private set(bucket: BucketName, key: Buffer, value: Buffer): void {
-    this.bucket(bucket).delete(keyString(key));
-    this.bucket(bucket).add(keyString(key), { key, value });
-  }
-
-  private bucket(name: BucketName): OrderedMap<KeyValuePair> {
-    return this.buckets.get(name)!;
   }
 }

@@ -1,0 +1,73 @@
+/**
+ * Entries in the order of their keys, between two fences: a node of key-tree.ts. The keys lie all over their table, and each look at one
+ * waits for memory. So beside an entry stands its head, the first bytes in which keys between these fences can differ; most steps of a search need no more.
+ */
+import { NONE } from "./arena.ts";
+import type { Entry, KeyTable } from "./key-table.ts";
+
+/** It has room for one more, which is the one that makes it split. */
+export const RUN_MAX = 128;
+const HEAD_BYTES = 4;
+
+export class KeyRun {
+  length = 0;
+  /** low <= key < high; NONE: to the end */
+  low: Entry = NONE;
+  high: Entry = NONE;
+  /** bytes with which every key between the fences begins */
+  private shared = 0;
+  /** head and entry of each */
+  private readonly marks = new Uint32Array(2 * (RUN_MAX + 1));
+
+  constructor(protected readonly table: KeyTable) {}
+
+  entryAt(at: number): Entry {
+    return this.marks[2 * at + 1]!;
+  }
+
+  entries(): Entry[] {
+    const entries: Entry[] = [];
+    for (let at = 0; at < this.length; at++) entries.push(this.entryAt(at));
+    return entries;
+  }
+
+  /** @param key between the fences @returns where it stands, or the complement (~) of where it would go */
+  search(key: Entry): number {
+    const { marks, shared } = this;
+    const head = this.table.bytesAt(key, shared);
+    let low = 0;
+    let high = this.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      const other = marks[2 * middle]!;
+      const order = other === head ? this.table.compare(marks[2 * middle + 1]!, key, shared + HEAD_BYTES) : other < head ? -1 : 1;
+      if (order === 0) return middle;
+      if (order < 0) low = middle + 1;
+      else high = middle;
+    }
+    return ~low;
+  }
+
+  insert(at: number, entry: Entry): void {
+    const { marks, shared, table } = this;
+    if (at < this.length) marks.copyWithin(2 * at + 2, 2 * at, 2 * this.length);
+    marks[2 * at] = table.bytesAt(entry, shared);
+    marks[2 * at + 1] = entry;
+    this.length++;
+  }
+
+  remove(at: number): void {
+    this.marks.copyWithin(2 * at, 2 * at + 2, 2 * this.length--);
+  }
+
+  /** Holds these from now on, and no others. */
+  protected refill(low: Entry, high: Entry, entries: readonly Entry[]): void {
+    const { table } = this;
+    const most = high === NONE ? 0 : table.keyLength(low);
+    this.low = low;
+    this.high = high;
+    this.length = this.shared = 0;
+    while (this.shared < most && table.bytesAt(low, this.shared) >>> 24 === table.bytesAt(high, this.shared) >>> 24) this.shared++;
+    for (const entry of entries) this.insert(this.length, entry);
+  }
+}
