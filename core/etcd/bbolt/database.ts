@@ -39,6 +39,7 @@ const GROWTH_STEP = 16 * 1024 * 1024;
 const DEFAULT_PAGE_SIZE = 4096;
 /** The kernel has the pages too: this spares reading and checking again what is in use. */
 const DEFAULT_CACHE_BYTES = 4 * 1024 * 1024;
+const SMALL_COMMIT_PAGES = 32;
 /** Most buffers handed to one write. */
 const WRITE_GROUP = 256;
 
@@ -203,7 +204,10 @@ export class Database {
     this.current = meta;
   }
 
-  /** In page order, neighbours in one write. Nobody asks for these pages before the commit is done: they are cached on the way. */
+  /**
+   * In page order, neighbours in one write. Nobody asks for these pages before the commit is done: they are cached on the way. But not the
+   * leaves of a large commit, which would drive out what is being read, and then lie about until a full collection.
+   */
   private async writePages(unordered: readonly Page[]): Promise<void> {
     const pages = unordered.toSorted((a, b) => a.id - b.id);
     for (let first = 0; first < pages.length;) {
@@ -215,7 +219,8 @@ export class Database {
         if (page.id !== end) break;
         group.push(page.data);
         end += page.overflow + 1;
-        this.store.put(page);
+        if (page.leaf && pages.length > SMALL_COMMIT_PAGES) this.store.drop(page.id);
+        else this.store.put(page);
       }
       await this.file.write(group, id * this.pageSize);
       first = next;
