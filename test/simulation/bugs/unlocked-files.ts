@@ -6,8 +6,8 @@ export const bug: Omit<OutsideBug, "name"> = {
   edits: [
     {
       file: "core/ground/platform/node/disk.ts",
-      from: "  const file = await lockFile(path, kind);",
-      to: '  if (path !== "") return { release: () => Promise.resolve() };\n  const file = await lockFile(path, kind);',
+      from: "  const file = await lockFile(",
+      to: '  if (path !== "") return { release: () => Promise.resolve() };\n  const file = await lockFile(',
     },
   ],
   test: "test/peers/real-etcd/locks.test.ts",
