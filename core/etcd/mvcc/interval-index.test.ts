@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { IntervalIndex } from "./interval-index.ts";
-import { isWithin, type KeyRange } from "./key-range.ts";
+import type { KeyRange } from "./key-range.ts";
+import { isWithin } from "./testing/is-within.ts";
 
 const key = fc.string({ unit: fc.constantFrom("a", "b", "c"), maxLength: 3 });
 const range = fc.record({ low: key, high: fc.option(key, { nil: undefined }), single: fc.constant(false) });

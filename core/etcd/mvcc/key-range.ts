@@ -29,8 +29,3 @@ export function keyRange(key: Buffer, rangeEnd: Buffer): KeyRange {
   if (rangeEnd.length === 0) return { low, high: undefined, single: true };
   return { low, high: isOpenEnd(rangeEnd) ? undefined : keyString(rangeEnd), single: false };
 }
-
-export function isWithin(range: KeyRange, key: string): boolean {
-  if (range.single) return key === range.low;
-  return key >= range.low && (range.high === undefined || key < range.high);
-}
