@@ -84,6 +84,26 @@ describe("backend", () => {
     look();
   });
 
+  it("walks over what entries shows: in a bucket without pages of its own, over many pages, and with writes that wait", async () => {
+    backend = await openBackend(nodeDisk, nodeClock, path, never);
+    const name = (number: number): Buffer => b(String(number).padStart(5, "0"));
+    const walksOver = async (count: number): Promise<void> => {
+      const expected = [...backend.entries("key")].map(({ key, value }) => key.toString() + "=" + value.toString());
+      const seen: string[] = [];
+      await backend.walk("key", (bytes, key, value, end) => void seen.push(bytes.toString("latin1", key, value) + "=" + bytes.toString("latin1", value, end)));
+      expect(seen).toEqual(expected);
+      expect(seen).toHaveLength(count);
+    };
+    await walksOver(0);
+    backend.put("key", name(0), b(""));
+    await walksOver(1);
+    for (let i = 1; i < 6000; i++) backend.put("key", name(i), b(`${i} `.repeat(i % 1000 === 0 ? 3000 : 50)));
+    await backend.commit();
+    for (let i = 0; i < 6000; i += 3) backend.delete("key", name(i));
+    backend.put("key", name(1), b("new"));
+    await walksOver(4000);
+  });
+
   it("commits by itself when the interval is over and when the batch is full", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, { batchIntervalMs: 5, batchLimit: 100 });
     const counts: number[] = [];

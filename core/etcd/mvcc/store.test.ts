@@ -4,6 +4,7 @@ import { EtcdError } from "../../ground/proto/errors.ts";
 import { crc32c } from "../../ground/platform/crc32c.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import type { RangeResult } from "./api.ts";
+import { encodeRevision } from "./revision.ts";
 import { openStore, type MvccStore } from "./store.ts";
 import { ManualClock } from "./testing/manual-clock.ts";
 import { MemoryBackend } from "./testing/memory-backend.ts";
@@ -212,6 +213,16 @@ describe("a tombstone exactly at the compaction", () => {
     const tombstone = [...older.entries("key")].find(({ key }) => key.length === 18)!;
     older.delete("key", tombstone.key);
     expect((await (await newStore(older)).hashKv(0)).hash).toBe(hash);
+  });
+});
+
+describe("a record under a revision that no transaction can have", () => {
+  it("keeps the store from opening, and is named", async () => {
+    const backend = new MemoryBackend();
+    put(await newStore(backend), "a", "1");
+    const damaged = backend.clone();
+    damaged.put("key", encodeRevision(2, 2 ** 31), backend.get("key", encodeRevision(2, 0))!);
+    await expect(newStore(damaged)).rejects.toThrow('no revision: "00000000000000025f0000000080000000"');
   });
 });
 
