@@ -1,5 +1,6 @@
 /** From the texts of a drill's folder to a Drill, with everything in it that is not as the format says. Pure: the texts are handed in. */
-import { LineCounter, parseDocument, isMap, isSeq } from "yaml";
+import { type Document, LineCounter, parseDocument, isMap, isSeq } from "yaml";
+import { yamlValue } from "../../ground/platform/yaml-value.ts";
 import { Args, problemsOfArgs } from "../checks/args.ts";
 import { checkKinds, type CheckSpec } from "../checks/evaluate.ts";
 import { readChaos } from "./chaos-spec.ts";
@@ -110,7 +111,7 @@ function splitFront(text: string, say: (line: number, message: string) => void):
   const counter = new LineCounter();
   const document = parseDocument(match[1]!, { lineCounter: counter });
   for (const error of document.errors) say(counter.linePos(error.pos[0]).line + 1, error.message.split("\n")[0]!);
-  const values: unknown = document.errors.length > 0 ? {} : document.toJS();
+  const values = document.errors.length > 0 ? {} : valueOf(document, say);
   return {
     values: typeof values === "object" && values !== null && !Array.isArray(values) ? (values as Record<string, unknown>) : {},
     body: text.slice(match[0].length),
@@ -230,6 +231,16 @@ function bullets(text: string): string[] {
     .map((one) => one.trim());
 }
 
+/** @returns undefined where an alias is wrong, which is said */
+function valueOf(document: Document, say: (line: number, message: string) => void): unknown {
+  try {
+    return yamlValue(document, (words) => new Error(words));
+  } catch (error) {
+    say(1, (error as Error).message);
+    return undefined;
+  }
+}
+
 function readChecks(
   text: string | undefined,
   hosts: readonly string[],
@@ -243,7 +254,7 @@ function readChecks(
   const counter = new LineCounter();
   const document = parseDocument(text, { lineCounter: counter });
   for (const error of document.errors) say(counter.linePos(error.pos[0]).line, error.message.split("\n")[0]!);
-  if (document.errors.length > 0) return [];
+  if (document.errors.length > 0 || valueOf(document, say) === undefined) return [];
   if (!isSeq(document.contents) || document.contents.items.length === 0) {
     say(1, "is a list of checks");
     return [];

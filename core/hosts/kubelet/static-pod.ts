@@ -5,6 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import { parseAllDocuments, type YAMLError } from "yaml";
+import { yamlValue } from "../../ground/platform/yaml-value.ts";
 import { applyDefaults, fieldErrorText, type KubeObject, readObject, RESOURCES, ShapeError, validate } from "../../kubernetes/schema/index.ts";
 
 /** What is wrong with a manifest, in the kubelet's words. */
@@ -82,7 +83,7 @@ export function readManifest(source: string, file: string, node: string): Static
   const [document] = parseAllDocuments(source, { uniqueKeys: false, merge: true });
   const problem = document === undefined || !("errors" in document) ? undefined : document.errors[0];
   if (problem !== undefined) throw unparsed(yamlWords(problem));
-  const json = (document === undefined || !("toJS" in document) ? null : document.toJS({ maxAliasCount: 100 })) as unknown;
+  const json = document === undefined ? null : yamlValue(document, unparsed);
   if (json !== null && !isMap(json)) {
     throw unparsed(
       `couldn't get version/kind; json parse error: json: cannot unmarshal ${Array.isArray(json) ? "array" : typeof json} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,

@@ -34,6 +34,7 @@ describe("a manifest", () => {
   });
   it.each([
     ["bad YAML", etcd.replace("spec:\n", "spec:\n\tx: 1\n"), /couldn't parse as pod\(yaml: line \d+: /],
+    ["an alias of nothing", etcd.replace("tier: control-plane", "tier: *plane"), /couldn't parse as pod\(yaml: unknown anchor 'plane' referenced\)/],
     ["no kind", etcd.replace("kind: Pod\n", ""), /Object 'Kind' is missing in/],
     ["another kind", etcd.replace("kind: Pod", "kind: Podd"), /no kind "Podd" is registered for version "v1"/],
     ["no name", etcd.replace("  name: etcd\n  namespace", "  namespace"), /^invalid pod: name is needed for the pod$/],

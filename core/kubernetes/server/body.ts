@@ -116,14 +116,13 @@ export async function parseObject(
 }
 
 async function yamlOf(body: Buffer, refuse: (fault: string) => never): Promise<unknown> {
-  const { parse, YAMLParseError } = await import("yaml");
-  try {
-    return parse(body.toString("utf8")) as unknown;
-  } catch (error) {
-    if (!(error instanceof YAMLParseError)) throw error;
-    const line = error.linePos?.[0].line;
-    return refuse(`error converting YAML to JSON: yaml: ${line === undefined ? "" : `line ${line}: `}${error.message.split(" at line")[0]!}`);
-  }
+  const [{ parseDocument }, { yamlValue }] = await Promise.all([import("yaml"), import("../../ground/platform/yaml-value.ts")]);
+  const unconverted = (words: string): never => refuse(`error converting YAML to JSON: ${words}`);
+  const document = parseDocument(body.toString("utf8"));
+  const [error] = document.errors;
+  if (error === undefined) return yamlValue(document, unconverted);
+  const line = error.linePos?.[0].line;
+  return unconverted(`yaml: ${line === undefined ? "" : `line ${line}: `}${error.message.split(" at line")[0]!}`);
 }
 
 /** @throws ApiError 400 */

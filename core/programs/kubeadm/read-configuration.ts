@@ -1,6 +1,7 @@
 /** A Plan from --config and the flags over it; v1beta3 is read too, as most guides still have it. */
 import { isIP } from "node:net";
 import { parseAllDocuments } from "yaml";
+import { yamlValue } from "../../ground/platform/yaml-value.ts";
 import { kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../cobra/flags.ts";
@@ -54,7 +55,7 @@ export function readDocuments(text: string, warn: (line: string) => void, strict
     const [error] = document.errors;
     if (error !== undefined)
       throw new KubeadmError(`error converting YAML to JSON: yaml: line ${error.linePos?.[0].line ?? 0}: ${error.message.split(/ at line|\n/)[0]!}`);
-    const value: unknown = document.toJS();
+    const value = yamlValue(document, (words) => new KubeadmError(`error converting YAML to JSON: ${words}`));
     if (value === null) continue;
     const [apiVersion, kind] = [textAt(value, "apiVersion"), textAt(value, "kind")];
     if (!isMap(value) || apiVersion === "" || kind === "")

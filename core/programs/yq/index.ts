@@ -1,6 +1,7 @@
 /** yq, as guides read and change manifests with it. Its language is nearly jq's, so jq does the work, on each document as JSON. */
 import { Readable } from "node:stream";
 import { type Document, parseAllDocuments } from "yaml";
+import { yamlValue } from "../../ground/platform/yaml-value.ts";
 import { writeFileSync } from "../../ground/platform/rights/fs.ts";
 import { jq } from "../jq/index.ts";
 import type { ProgramIo, ProgramOutput } from "../program.ts";
@@ -28,8 +29,10 @@ export async function yq(io: ProgramIo, read: (name: string) => Promise<Buffer>)
   if (words.length === 0 || (words.length === 1 && /^(?:-|[^.].*\.(?:ya?ml|json|conf))$/.test(words[0]!))) words.unshift(".");
   const formats = [...options.values("o"), ...options.values("p")];
   const isOurs = formats.every((one) => /^(?:y|ya?ml|j|json)$/.test(one)) && !words.slice(1).some((one) => OTHER_FORMAT.test(one));
-  if (options.problem !== undefined || !isOurs) return undefined;
+  const lacksValue = options.problem?.includes("requires an argument") === true;
+  if (!lacksValue && (options.problem !== undefined || !isOurs)) return undefined;
   try {
+    if (lacksValue) throw new YqError(`flag needs an argument: ${io.argv.at(-1)!.replace(/^-(\w)$/, "'$1' in -$1")}`);
     return await evaluate(io, options, words, read);
   } catch (error) {
     if (!(error instanceof YqError)) throw error;
@@ -43,14 +46,16 @@ async function evaluate(io: ProgramIo, options: Arguments, [filter, ...files]: s
   if (options.has("i") && (first === undefined || first === "-"))
     throw new YqError("write in place flag only applicable when giving an expression and at least one file");
   const documents: Document[] = [];
+  const values: unknown[] = [];
   for (const file of options.has("n") ? [] : first === undefined ? ["-"] : files) {
     const bytes = await read(file).catch((error: unknown) => Promise.reject(new YqError(`open ${file}: ${fileError(error).toLowerCase()}`)));
     const found = parseAllDocuments(bytes.toString("utf8"), { ...YAML_OPTIONS, merge: true });
     const [wrong] = found.flatMap(({ errors }) => errors);
     if (wrong !== undefined) throw new YqError(`bad file '${file}': yaml: ${wrong.message.split(":\n")[0]!}`);
     documents.push(...found);
+    values.push(...found.map((document) => yamlValue(document, (words) => new YqError(`bad file '${file}': ${words}`))));
   }
-  const values = documents.length === 0 ? [null] : documents.map((document): unknown => document.toJS());
+  if (values.length === 0) values.push(null);
   const results = await filtered(io, filter!, values);
   if (results === undefined) return io.signal.aborted ? 130 : undefined;
   const asJson = options.value("o")?.startsWith("j") ?? (options.has("i") && first!.endsWith(".json"));

@@ -1,5 +1,6 @@
 /** `--patches`: files named `target[suffix][+type].yaml`, applied in the order of their names to what kubeadm writes. */
 import { parse, parseAllDocuments } from "yaml";
+import { yamlValue } from "../../../ground/platform/yaml-value.ts";
 import { jsonMerge, jsonPatch, strategicMerge } from "../../../kubernetes/schema/index.ts";
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../kubectl/output/yaml.ts";
@@ -29,7 +30,7 @@ export function patched(machine: Machine, folder: string, target: string, text: 
     try {
       for (const document of parseAllDocuments(machine.read(`${folder}/${name}`))) {
         if (document.errors[0] !== undefined) throw document.errors[0];
-        object = applied(object, kind, document.toJS() ?? {});
+        object = applied(object, kind, yamlValue(document, (words) => new Error(words)) ?? {});
         machine.say(`[patches] Applied patch of type "${type}" to target "${target}"`);
       }
     } catch (error) {

@@ -1,6 +1,7 @@
 /** Manifests as `-f` names them: files, folders, stdin; YAML or JSON, several documents, lists taken apart. */
 import { join } from "node:path/posix";
 import { type Document, parseAllDocuments } from "yaml";
+import { yamlValue } from "../../../ground/platform/yaml-value.ts";
 import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";
 import { isObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
@@ -53,8 +54,9 @@ function documentsOf(text: string, source: string): Json[] {
         `error parsing ${source}: error converting YAML to JSON: yaml: ${line === undefined ? "" : `line ${line}: `}${error.message.split("\n")[0]!.replace(/ at line \d+, column \d+:?$/, "")}`,
       );
     }
+    const read = yamlValue(document, (words) => new KubectlError(`error parsing ${source}: error converting YAML to JSON: ${words}`));
     // dates stay text: the API has no other kind
-    const value: unknown = JSON.parse(JSON.stringify(document.toJS({ mapAsMap: false }) ?? null));
+    const value: unknown = JSON.parse(JSON.stringify(read ?? null));
     if (value === null) continue;
     if (!isObject(value))
       throw new KubectlError(
