@@ -6,6 +6,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { app, BrowserWindow, dialog } from "electron";
 import type { LabHost, LabHosts } from "../core/lab/contract/host.ts";
+import { outliveOwnFaults } from "../core/ground/platform/node/own-faults.ts";
 import { nameSources } from "../core/ground/platform/node/source-stack.ts";
 import { windowSettings } from "../core/programs/quorum-lab/folders.ts";
 import { openDesk } from "../core/programs/quorum-lab/open-desk.ts";
@@ -121,6 +122,11 @@ if (app.requestSingleInstanceLock(first)) {
   app.on("session-created", (session) => session.setSpellCheckerLanguages([]));
   let turn = app.whenReady().then(() => {
     setMenu();
+    // in the place of Electron's own box, during which the labs would stand still
+    outliveOwnFaults((stack) => {
+      process.stderr.write(`${stack}\n`);
+      void complain("A fault of Quorum Lab itself. Your labs go on, but a part of them may have stopped.", stack);
+    });
     return servePage(join(dist, "window"), settings);
   });
   const inTurn = (action: () => Promise<void> | undefined): void => {

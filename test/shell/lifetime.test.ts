@@ -1,5 +1,5 @@
 /** No process outlives the program that started it, however that one ends. */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
@@ -35,6 +35,32 @@ describe.skipIf(missing.length > 0)(`the end of a lab${needs}`, () => {
     const script = `awk 'BEGIN { while (1) a[i++] = toupper(sprintf("%300sx", i)) }' | sort\necho $?\netcdctl put a 1`;
     const { finished } = start(["sh", "--members", "1", "-c", script], ["--max-old-space-size=400"]);
     expect(await finished).toEqual({ code: 0, out: "137\nOK\n", err: "Killed (out of memory)\n" });
+  });
+  it("with a window is not brought about by faults of its own: each is told once, and by the exit code", { timeout: TIMEOUT }, async () => {
+    const folder = mkdtempSync(join(tmpdir(), "quorum-lab-life-"));
+    folders.push(folder);
+    const faults = join(folder, "faults.cjs");
+    writeFileSync(
+      faults,
+      'process.stdin.on("data", (word) => { if (/thrown/.test(word)) throw new Error("thrown"); Promise.reject(new Error("rejected")); }).unref();',
+    );
+    const { child, text, finished } = start(
+      ["--lab", join(folder, "lab"), "--labs", join(folder, "labs"), "--members", "1", "--port", "0", "--no-open"],
+      ["--require", faults],
+    );
+    try {
+      await expect.poll(() => text.out, { timeout: TIMEOUT }).toMatch(/^m1\t/m);
+      for (const word of ["thrown", "thrown", "rejected"]) {
+        child.stdin.write(word);
+        await expect.poll(() => text.err, { timeout: TIMEOUT }).toContain(`Error: ${word}`);
+        const health = `${/^m1\t(.*)/m.exec(text.out)![1]!}/health`;
+        await expect.poll(async () => (await fetch(health)).json(), { timeout: TIMEOUT }).toMatchObject({ health: "true" });
+      }
+    } finally {
+      child.kill("SIGTERM");
+    }
+    const { code, err } = await finished;
+    expect([code, err.match(/a fault of Quorum Lab itself/g)?.length]).toEqual([1, 2]);
   });
   it("by kill -9 takes its members with it", { timeout: TIMEOUT }, async () => {
     const { child, finished, pids } = await waiting();

@@ -1,4 +1,5 @@
 /** quorum-lab: the lab with its window on a loopback port, until it is interrupted. */
+import { outliveOwnFaults } from "../../ground/platform/node/own-faults.ts";
 import { serveWindow } from "../../lab/carrier/serve-window.ts";
 import { spawnNodeMember } from "../../lab/index.ts";
 import type { ServeArguments } from "./arguments.ts";
@@ -6,9 +7,15 @@ import { drillsFolder, etcdProgram, windowFolder, windowSettings } from "./folde
 import { openBrowser } from "./open-browser.ts";
 import { openDesk } from "./open-desk.ts";
 
+/** @returns 0, or 1 where the program met a fault of its own on the way */
 export async function serveApp(args: ServeArguments, version: string, signal: AbortSignal): Promise<number> {
   const desk = await openDesk(args, version, { etcdProgram: etcdProgram(), drillsFolder: drillsFolder(), spawnMember: spawnNodeMember });
   const lab = desk.first;
+  let code = 0;
+  outliveOwnFaults((stack) => {
+    code = 1;
+    process.stderr.write(`quorum-lab: a fault of Quorum Lab itself; the labs go on, but a part of them may have stopped: ${stack}\n`);
+  });
   try {
     // first the window, then the members: a browser starts beside them
     const served = await serveWindow({ host: desk, folder: windowFolder(), port: args.port, settings: windowSettings() });
@@ -28,5 +35,5 @@ export async function serveApp(args: ServeArguments, version: string, signal: Ab
   } finally {
     await desk.close();
   }
-  return 0;
+  return code;
 }
