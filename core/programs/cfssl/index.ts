@@ -24,7 +24,7 @@ const COMMANDS: Readonly<Record<string, (io: ProgramIo, argv: readonly string[])
 
 export const cfssl: Program = async (io) => {
   const [name, ...rest] = io.argv;
-  const command = COMMANDS[name ?? ""];
+  const command = name !== undefined && Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (command === undefined) {
     const why = name === undefined ? "No command is given." : `Command ${name} is not defined.`;
     const names = Object.keys(COMMANDS).map((one) => `\t${one}\n`);

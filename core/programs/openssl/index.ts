@@ -38,7 +38,7 @@ const COMMANDS: Readonly<Record<string, (io: ProgramIo, argv: readonly string[])
 
 export const openssl: Program = async (io) => {
   const [name = "help", ...rest] = io.argv;
-  const command = COMMANDS[name];
+  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (command === undefined) {
     // "openssl sha256" is short for "openssl dgst -sha256"
     if (DIGESTS.split(" ").includes(name)) return openssl({ ...io, argv: ["dgst", `-${name}`, ...rest] });

@@ -9,5 +9,5 @@ const ENDLESS: Readonly<Record<string, (size: number) => Buffer>> = {
 
 /** @returns what makes its bytes; undefined for a file that has an end */
 export function endlessDevice(name: string): ((size: number) => Buffer) | undefined {
-  return ENDLESS[name];
+  return Object.hasOwn(ENDLESS, name) ? ENDLESS[name] : undefined;
 }

@@ -113,3 +113,12 @@ ls *.db; echo "code $?"
 cat *.db 2> /dev/null || echo "no databases"
 ### a function for commands that are not there
 command_not_found_handle() { echo "no $1 ($#)"; x=1; return 9; }; frob a b; echo $? "$x"; frob | cat; ./frob; A=1 frob > f; cat f
+### words where numbers belong
+read -u x 2> e; echo "code $?"; sed 's/.*read: //' e
+mapfile -u x 2> e; echo "code $?"; sed 's/.*mapfile: //' e
+mapfile -u 7 2> e; echo "code $?"; sed 's/.*mapfile: //' e
+TZ=UTC printf '%(%Y)T\n' x 2> e; echo "code $?"; sed 's/.*printf: //' e
+printf '%*s|\n' x a 2> e; echo "code $?"; sed 's/.*printf: //' e
+printenv constructor; echo "code $?"
+### an archive is no script to read
+echo x > f; tar -cf f.tar f; source ./f.tar 2> /dev/null; echo "code $?"

@@ -308,3 +308,11 @@ printf 'a\nb\nc\n\n\tt\tu\nsame\ngone\nend\n' > x; printf 'a\nB\nc\n\nd\ne\nsame
 diff -y x y; diff -y -W 30 --suppress-common-lines x y; echo $?; diff -yt -W 41 x y; diff -y --left-column -W 50 y x; diff -y x x; echo $?; diff -y -W x x y; diff -yq x y; diff -yi -W 20 x y
 ### sizes in a column keep its width
 printf 'a 1048576\nb   2048 x\n c\t1\n' | numfmt --field=2 --to=iec-i --suffix=B; printf ' 2048 a\n2048 b\n' | numfmt --to=iec
+### diff leaves out what a basic expression finds
+printf 'rev=1\nsame\nterm (1)\n' > a; printf 'rev=22\nsame\nterm (2)\n' > b
+diff -I '^\(rev\|term\)' a b; echo "code $?"
+diff -I '^rev=[[:digit:]]\+$' -I 'term (' a b; echo "code $?"
+diff -I 'rev=1$' a b; echo "code $?"
+diff -I '\(' a b 2> /dev/null; echo "code $?"
+### files that are called as the parts of an object
+echo one > constructor; echo two > toString; cat constructor toString; wc -l constructor; grep -c o toString; sha256sum constructor

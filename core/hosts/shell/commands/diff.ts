@@ -3,6 +3,8 @@ import { posix } from "node:path";
 import { shownName } from "../../../ground/platform/node/file-names.ts";
 import { diffArrays } from "diff";
 import { fileError } from "../../../ground/platform/system-words.ts";
+import { ExpressionError } from "../../../programs/text/expression-error.ts";
+import { translate } from "../../../programs/text/regular-expressions.ts";
 import type { Commands } from "./command.ts";
 import { patternOf } from "./find/file.ts";
 import { isFolder, statOf } from "./own-path.ts";
@@ -140,6 +142,14 @@ function sideBySide(call: Tool, a: Text, b: Text, all: readonly Change[]): strin
   return text;
 }
 
+function basicExpression(text: string): RegExp {
+  try {
+    return new RegExp(translate(text, { extended: false, ofSed: false, oneLine: true }, false).source);
+  } catch (error) {
+    throw error instanceof ExpressionError ? new Refusal(`${text}: ${error.message}`) : error;
+  }
+}
+
 class Comparison {
   private readonly context: number | undefined;
   private readonly excluded: readonly RegExp[];
@@ -151,7 +161,7 @@ class Comparison {
     if (!/^[1-9]\d*$/.test(call.value("W") ?? "1")) throw new Refusal(`invalid width '${call.value("W")!}'`, true);
     this.context = context !== undefined ? Number(context) : call.has("u") || call.has("c") ? 3 : undefined;
     this.excluded = call.values("x").map((one) => patternOf(one, ""));
-    this.ignored = call.values("I").map((one) => new RegExp(one));
+    this.ignored = call.values("I").map(basicExpression);
   }
 
   async run(): Promise<number> {

@@ -58,7 +58,10 @@ async function env(call: Tool): Promise<number> {
 
 function printenv(call: Tool): number {
   const { io, words } = call;
-  const found = words.length === 0 ? Object.entries(io.env).map(([name, value]) => `${name}=${value}`) : words.flatMap((name) => io.env[name] ?? []);
+  const found =
+    words.length === 0
+      ? Object.entries(io.env).map(([name, value]) => `${name}=${value}`)
+      : words.flatMap((name) => (Object.hasOwn(io.env, name) ? (io.env[name] ?? []) : []));
   io.stdout.write(found.map((text) => `${text}${call.has("0") ? "\0" : "\n"}`).join(""));
   return found.length < words.length ? 1 : 0;
 }

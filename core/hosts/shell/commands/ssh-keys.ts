@@ -23,7 +23,7 @@ const keysFolder = ({ io }: Tool): string => `${io.env["HOME"] ?? "/root"}/.ssh`
 
 async function ask({ io }: Tool, question: string): Promise<string> {
   io.stdout.write(question);
-  return (await readStdinLine(io)) ?? "";
+  return ((await readStdinLine(io)) ?? "").split("\0")[0]!;
 }
 
 async function keygen(call: Tool): Promise<number> {

@@ -57,8 +57,17 @@ const top: ShellCommand = async (io, shell) => {
     io.stderr.write(`top: unknown option '${options.unknown.replace(/^-+/, "")}'\n`);
     return 1;
   }
-  const delayMs = Number(options.value("delay") ?? 3) * 1000;
+  const delayMs = Math.min(Math.round(Number(options.value("delay") ?? 3) * 1000), 2 ** 31 - 1);
   const pictures = Number(options.value("iterations") ?? Infinity);
+  const bad = !(delayMs >= 0)
+    ? `delay interval '${options.value("delay")!}'`
+    : pictures >= 1
+      ? undefined
+      : `iterations argument '${options.value("iterations")!}'`;
+  if (bad !== undefined) {
+    io.stderr.write(`top: bad ${bad}\n`);
+    return 1;
+  }
   let last: Sample | undefined;
   const next = (): string => {
     const { text, sample } = picture(shell, last, options);

@@ -36,10 +36,11 @@ export function printed(format: string, args: readonly string[], zone?: string):
         stopped = true;
         break;
       }
-      const wide = width === "*" ? Number(take() ?? 0) : Number(width);
-      const exact = precision === undefined ? undefined : precision === "*" ? Number(take() ?? 0) : Number(precision);
+      const wide = width === "*" ? Number(integerOf(take(), errors)) : Number(width);
+      const exact = precision === undefined ? undefined : precision === "*" ? Number(integerOf(take(), errors)) : Number(precision);
       const value = take();
-      const piece = time === undefined ? one(letter!, flags + (wide < 0 ? "-" : ""), exact, value, errors) : { text: timeOf(time, value, zone), number: false };
+      const piece =
+        time === undefined ? one(letter!, flags + (wide < 0 ? "-" : ""), exact, value, errors) : { text: timeOf(time, value, zone, errors), number: false };
       text += padded(
         piece.text,
         time === undefined ? flags + (wide < 0 ? "-" : "") : timeFlags,
@@ -156,7 +157,7 @@ function real(letter: string, flags: string, precision: number | undefined, valu
   return sign + (/[A-Z]/.test(letter) ? text.toUpperCase() : text);
 }
 
-function timeOf(format: string, value: string | undefined, zone: string | undefined): string {
-  const seconds = value === undefined || value === "-1" || value === "-2" ? Date.now() / 1000 : Number(value);
+function timeOf(format: string, value: string | undefined, zone: string | undefined, errors: string[]): string {
+  const seconds = value === undefined || value === "-1" || value === "-2" ? Date.now() / 1000 : Number(integerOf(value, errors));
   return formatted(format === "" ? "%H:%M:%S" : format, new Date(seconds * 1000), zoneOf(zone));
 }

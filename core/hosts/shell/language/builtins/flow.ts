@@ -41,6 +41,7 @@ async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> 
     shell.complain(`${name}: ${fileError(error)}`);
     return 1;
   }
+  if (text.slice(0, 80).includes("\0")) return fail(`${name}: cannot execute binary file`, 126);
   const { positional, calls } = shell;
   if (words.length > 0) shell.positional = words;
   shell.calls = [...calls, { name: "source", file: name, line: shell.line }];

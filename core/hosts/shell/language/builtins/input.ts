@@ -103,7 +103,7 @@ async function read({ argv, shell, fail }: BuiltinCall): Promise<number> {
   if (wrong !== undefined) return fail(`\`${wrong}': not a valid identifier`);
   const number = Number(flags["u"] ?? 0);
   const file = shell.descriptors.get(number);
-  if (file?.input === undefined) return fail(`${number}: invalid file descriptor: Bad file descriptor`);
+  if (file?.input === undefined) return fail(noInput(flags["u"]));
   if (flags["p"] !== undefined && file.input.isTerminal) shell.say(2, flags["p"]);
   const count = Number(flags["N"] ?? flags["n"] ?? Infinity);
   const end = flags["N"] !== undefined ? -1 : flags["d"] === undefined ? NEWLINE : flags["d"] === "" ? 0 : Buffer.from(flags["d"])[0]!;
@@ -157,13 +157,18 @@ async function timedLine(
   }
 }
 
+/** Why nothing can be read from what `-u` names. */
+function noInput(descriptor = "0"): string {
+  return `${descriptor}: invalid file descriptor${/^\d+$/.test(descriptor) ? ": Bad file descriptor" : " specification"}`;
+}
+
 async function mapfile({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   const options = new Arguments(argv.slice(1), "+t d: n: s: u: O: C: c:");
   if (options.problem !== undefined) return fail(options.problem, 2);
   const flags = Object.fromEntries(options.given.map(({ name, value = "" }) => [name, value]));
   const [name = "MAPFILE"] = options.words;
   const file = shell.descriptors.get(Number(flags["u"] ?? 0));
-  if (file?.input === undefined) return fail("invalid file descriptor: Bad file descriptor");
+  if (file?.input === undefined) return fail(noInput(flags["u"]));
   const end = flags["d"] === undefined ? NEWLINE : flags["d"] === "" ? 0 : Buffer.from(flags["d"])[0]!;
   const most = Number(flags["n"] ?? 0) || Infinity;
   const lines: string[] = [];
