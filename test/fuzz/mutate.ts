@@ -3,7 +3,7 @@ import { type Random, seededRandom } from "../../core/ground/platform/random.ts"
 
 /** Cases of each target; `FUZZ_CASES=100000` for the long form, `FUZZ_SEED` for other ones. */
 export const CASES = Number(process.env.FUZZ_CASES ?? 2000);
-const SEED = Number(process.env.FUZZ_SEED ?? 1);
+export const SEED = Number(process.env.FUZZ_SEED ?? 1);
 /** Long runs need their time. */
 export const FUZZ_TIMEOUT_MS = 30_000 + CASES * 20;
 

@@ -1,0 +1,115 @@
+/**
+ * Every command of a host, with words that nobody meant. It does something or refuses in a program's words: never in those of
+ * JavaScript, and never with a path of this machine. Ctrl-C ends it. What it leaves behind throws nothing, which vitest would tell.
+ */
+import { expect, it } from "vitest";
+import { type Random, seededRandom } from "../../core/ground/platform/random.ts";
+import { builtins } from "../../core/hosts/shell/language/builtins/index.ts";
+import { labPrograms } from "../../core/hosts/shell/programs.ts";
+import { ShellSession } from "../../core/hosts/shell/shell-session.ts";
+import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { runLines, type SmallWorld, smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
+import { snippets } from "../shell/corpus/snippets.ts";
+import { CASES, FUZZ_TIMEOUT_MS, SEED } from "./mutate.ts";
+import { foreignLine, refuseConnections, refuseListeners } from "./on-a-host.ts";
+
+/** Lines for each command. */
+const LINES = Math.ceil(CASES / 500);
+const CTRL_C_MS = 60;
+/** A busy machine is slow; what has not ended by then never would. */
+const END_MS = 20_000;
+
+const FILES = `mkdir -p /root/folder/inner; cd /root; printf 'b 2\\na 1\\n\\nc:3' | tee text > folder/file; : > empty; printf '\\0\\377\\376\\n' > binary
+echo '{"a":[1,null]}' > json; ln -sf nowhere dangling; ln -sf loop loop; gzip -c text > text.gz; tar cf folder.tar folder`;
+const PATHS = "text empty binary json folder folder/ text/ text/x dangling loop text.gz folder.tar new new/deep /dev/null /dev/stdin - .".split(" ");
+const NUMBERS = "0 1 2 -1 +1 1.5 1e9 0x10 08 65536 4294967296 99999999999999999999 1K 1,2 2-1 1:2".split(" ");
+const ODD = ["", " ", "--", "=", "a=b", ",", ":", "%", "%s%", "\\", "[", "(", "*", "{}", ";", "$", "é😀", "a\nb", "a".repeat(300)];
+const NAMES = ["root", "m2", "etcd", "m2:text", "__proto__", "constructor"];
+const LETTERS = [..."abcdefghijklmnopqrstuvwxyzACDFLNRST0"].map((letter) => `-${letter}`);
+
+/** etcdctl is judged beside the real one, and would ask for names. */
+const { etcdctl: _etcdctl, ...programs } = labPrograms;
+
+async function commandNames(): Promise<string[]> {
+  const world = smallWorld(programs);
+  const { out } = await runLines(world, "ls /usr/bin");
+  world.remove();
+  return [...new Set([...out.trim().split("\n"), ...builtins.keys()])];
+}
+
+refuseConnections();
+refuseListeners();
+
+/** @returns all that it printed */
+async function typed(world: SmallWorld, line: string): Promise<string> {
+  const terminal = new CapturingTerminal();
+  const session = new ShellSession({ world, host: world.host("m1")!, terminal, interactive: false });
+  const ctrlC = new AbortController();
+  const timers = [setTimeout(() => ctrlC.abort("SIGINT"), CTRL_C_MS)];
+  const endless = new Promise((_, reject) => timers.push(setTimeout(() => reject(new Error("Ctrl-C does not end it")), END_MS)));
+  try {
+    await Promise.race([session.run(line, ctrlC.signal).finally(() => session.close()), endless]);
+    return terminal.stderr.toString("utf8", 0, 10_000) + terminal.stdout.toString("utf8", 0, 10_000);
+  } finally {
+    timers.forEach(clearTimeout);
+  }
+}
+
+function lineOf(name: string, help: string, random: Random): string {
+  const pick = (words: readonly string[]): string => words[random.below(words.length)]!;
+  const options = help.match(/(?<![\w-])--?[a-zA-Z][\w-]*/g) ?? LETTERS;
+  const verbs = help.match(/(?<=^ +|[|{[])[a-z][a-z-]+/gm) ?? NAMES;
+  const value = (): string => pick([PATHS, PATHS, NUMBERS, ODD, NAMES, verbs][random.below(6)]!);
+  const kinds = [value, value, value, () => pick(options), () => pick(options), () => pick(LETTERS), () => pick(options).replace(/^--.*/, "$&=") + value()];
+  const words = Array.from({ length: random.below(5) }, () => kinds[random.below(kinds.length)]!());
+  if (random.below(2) === 0 && verbs !== NAMES) words.unshift(pick(verbs));
+  return `${[name, ...words.map((word) => `'${word}'`)].join(" ")} < ${pick(["text", "binary", "json", "empty"])}`;
+}
+
+/** One word of a script that works becomes another, so that programs get further than their options. */
+function slipped(script: string, random: Random): string {
+  const words = [...script.matchAll(/[\w./+%]+/g)];
+  const { 0: word, index } = words[random.below(words.length)]!;
+  const from = [PATHS, NUMBERS, NUMBERS, ODD, NAMES][random.below(5)]!;
+  return script.slice(0, index) + from[random.below(from.length)]! + script.slice(index + word.length);
+}
+
+/** Types them all on one host. @returns those that were answered wrongly, each with that answer */
+async function wronglyAnswered(linesFor: (world: SmallWorld) => AsyncIterable<string>): Promise<string[]> {
+  const world = smallWorld(programs);
+  const problems: string[] = [];
+  try {
+    for await (const line of linesFor(world)) {
+      const wrong = await typed(world, line).then((said) => foreignLine(said, world.folder), String);
+      // what a script has as its data is no word of ours
+      if (wrong !== undefined && !/undefined|NaN/.test(line)) problems.push(`${line}  =>  ${wrong}`);
+    }
+  } finally {
+    world.remove();
+  }
+  return problems;
+}
+
+it.each(await commandNames())("%s", { timeout: FUZZ_TIMEOUT_MS }, async (name) => {
+  const random = seededRandom([...name].reduce((seed, letter) => (seed * 31 + letter.charCodeAt(0)) % 2 ** 32, SEED));
+  const problems = await wronglyAnswered(async function* (world) {
+    const help = (await runLines(world, `${name} --help 2>&1 </dev/null`)).out;
+    for (let count = 0; count < LINES; count++) {
+      // lines remove and spoil them
+      if (count % 10 === 0) await runLines(world, FILES);
+      yield lineOf(name, help, random);
+    }
+  });
+  expect(problems).toEqual([]);
+});
+
+it("scripts of the corpus with a wrong word", { timeout: FUZZ_TIMEOUT_MS }, async () => {
+  const random = seededRandom(SEED);
+  const problems = await wronglyAnswered(async function* (world) {
+    for (let count = 0; count < CASES / 10; count++) {
+      await runLines(world, `mkdir -p /work${count}`);
+      yield `cd /work${count}\n${slipped(snippets[random.below(snippets.length)]!.script, random)}`;
+    }
+  });
+  expect(problems).toEqual([]);
+});
