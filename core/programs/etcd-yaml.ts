@@ -20,7 +20,7 @@ export function parseEtcdYaml(text: string): unknown {
   // its warnings would go to stderr past the log, and etcd has none
   const [document] = parseAllDocuments(text, { logLevel: "error", uniqueKeys: false, merge: true });
   if (document === undefined) return null;
-  if (document.errors[0] !== undefined) throw document.errors[0];
+  if (document.errors[0] !== undefined) throw new Error(`yaml: ${document.errors[0].message}`);
   visit(document, {
     Pair(_at, { key, value }) {
       if (!isScalar(key) || typeof key.value !== "string") return;

@@ -125,6 +125,7 @@ describe("configuration file", () => {
   it("a missing or broken file is refused", async () => {
     await expect(readConfigFile(join(folder, "none"))).rejects.toThrow("no such file or directory");
     await expect(read("name: [")).rejects.toThrow(SettingsError);
+    await expect(read("name: *a")).rejects.toThrow(/^error converting YAML to JSON: yaml: unknown anchor 'a' referenced$/);
     await expect(read("- name")).rejects.toThrow(SettingsError);
   });
 });

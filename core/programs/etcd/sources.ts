@@ -156,7 +156,7 @@ async function readYaml(text: string): Promise<unknown> {
   try {
     return parseEtcdYaml(text);
   } catch (error) {
-    throw new SettingsError(`error converting YAML to JSON: yaml: ${(error as Error).message}`, { cause: error });
+    throw new SettingsError(`error converting YAML to JSON: ${(error as Error).message}`, { cause: error });
   }
 }
 
