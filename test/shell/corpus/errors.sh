@@ -122,3 +122,5 @@ printf '%*s|\n' x a 2> e; echo "code $?"; sed 's/.*printf: //' e
 printenv constructor; echo "code $?"
 ### an archive is no script to read
 echo x > f; tar -cf f.tar f; source ./f.tar 2> /dev/null; echo "code $?"
+### a script with a stray zero byte is read all the same
+printf 'a=1\n# \0\nb=2\n' > f; source ./f; echo "$? $a $b"

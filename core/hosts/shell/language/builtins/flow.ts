@@ -30,6 +30,9 @@ function codeOf({ argv, shell, fail }: BuiltinCall): number {
   return fail(`${argv[1]}: numeric argument required`, 2);
 }
 
+/** With more zero bytes bash takes a file for binary: it allows 256, and counts only every second one of a row. */
+const NULS_MAX = 512;
+
 async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   const [name, ...words] = argv.slice(argv[1] === "--" ? 2 : 1);
   if (name === undefined) return fail(`filename argument required\n${argv[0]}: usage: ${argv[0]} filename [arguments]`, 2);
@@ -41,7 +44,7 @@ async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> 
     shell.complain(`${name}: ${fileError(error)}`);
     return 1;
   }
-  if (text.slice(0, 80).includes("\0")) return fail(`${name}: cannot execute binary file`, 126);
+  if (text.split("\0", NULS_MAX + 2).length - 1 > NULS_MAX) return fail(`${name}: cannot execute binary file`, 126);
   const { positional, calls } = shell;
   if (words.length > 0) shell.positional = words;
   shell.calls = [...calls, { name: "source", file: name, line: shell.line }];
