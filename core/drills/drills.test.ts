@@ -111,6 +111,8 @@ describe("a drill's folder", () => {
       { "checks.yaml": CHECKS.replace(/key: \{.*/, "object: {host: m1, kind: pods, name: a}") },
       "checks.yaml:1: check good: object needs an API server: needs: {kubernetes: true}",
     ],
+    [{ "checks.yaml": CHECKS.replace("It is good", "*good") }, "checks.yaml:1: yaml: unknown anchor 'good' referenced"],
+    [{ "drill.md": DRILL.replace("A drill", "*drill") }, "drill.md:1: yaml: unknown anchor 'drill' referenced"],
     [{ "checks.yaml": CHECKS.replace(/key: \{.*/, "chaos: {mended: true}") }, "checks.yaml:1: check good: there is no chaos in the front matter"],
   ])("says what is wrong in it: %#", (changes, message) => {
     expect(said(changes)).toContain(message);

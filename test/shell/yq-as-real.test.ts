@@ -45,6 +45,7 @@ const LINES = [
   `yq .kind two.yaml; yq -N .size two.yaml; yq 'select(.kind == "B")' two.yaml; yq -i '.size += 1' two.yaml; cat two.yaml`,
   `echo '{"members":[{"ID":8211134235712345678,"name":"m1"}]}' | yq -P`,
   `yq -n '.a.b = "c"'; yq -e .none etcd.yaml; echo $?; yq -e .kind etcd.yaml; echo $?`,
+  "yq -o 2>&1 | head -n 1; yq --output-format 2>&1 | head -n 1; echo 'a: *b' | yq . 2>&1 | grep -o 'unknown anchor.*'",
   "yq . none.yaml; echo $?; echo 'a: [' > bad.yaml; yq -i .a bad.yaml 2> /dev/null; echo $?; cat bad.yaml",
 ];
 

@@ -29,10 +29,10 @@ export async function yq(io: ProgramIo, read: (name: string) => Promise<Buffer>)
   if (words.length === 0 || (words.length === 1 && /^(?:-|[^.].*\.(?:ya?ml|json|conf))$/.test(words[0]!))) words.unshift(".");
   const formats = [...options.values("o"), ...options.values("p")];
   const isOurs = formats.every((one) => /^(?:y|ya?ml|j|json)$/.test(one)) && !words.slice(1).some((one) => OTHER_FORMAT.test(one));
-  const lacksValue = options.problem?.includes("requires an argument") === true;
-  if (!lacksValue && (options.problem !== undefined || !isOurs)) return undefined;
+  const { incomplete } = options;
+  if (incomplete === undefined && (options.problem !== undefined || !isOurs)) return undefined;
   try {
-    if (lacksValue) throw new YqError(`flag needs an argument: ${io.argv.at(-1)!.replace(/^-(\w)$/, "'$1' in -$1")}`);
+    if (incomplete !== undefined) throw new YqError(`flag needs an argument: ${incomplete.replace(/^-(\w)$/, "'$1' in -$1")}`);
     return await evaluate(io, options, words, read);
   } catch (error) {
     if (!(error instanceof YqError)) throw error;

@@ -122,6 +122,7 @@ describe("no option is passed over", () => {
     ["sysctl -N vm.swappiness; sysctl -a -r swappi; sysctl -b vm.swappiness", "vm.swappiness\nvm.swappiness = 60\n60"],
     ["ping -f -c 50 m2 | grep -o '.* received'; ping -Ac3 m2 | grep -c ttl", "50 packets transmitted, 50 received\n3\n"],
     ["timedatectl show -p NTPSynchronized --value; df -t xfs; groups root", "yes\ndf: no file systems processed\nroot : root\n"],
+    ["{ top -bd x; top -bd -1; top -bn 0; } 2>&1", "top: bad delay interval 'x'\ntop: -d requires positive argument\ntop: bad iterations argument '0'\n"],
     ["ps -C etcd -o pid --no-headers; ps -u nobody | wc -l; ps | grep -c etcd$; top -bn1 -u nobody | grep -c root", "    100\n1\n0\n0\n"],
   ])("%s", async (line, out) => expect(await said(line)).toBe(out));
 });

@@ -53,21 +53,16 @@ function picture(shell: ShellControl, before: Sample | undefined, options: Argum
 
 const top: ShellCommand = async (io, shell) => {
   const options = new Arguments(io.argv, OPTIONS);
-  if (options.unknown !== undefined) {
-    io.stderr.write(`top: unknown option '${options.unknown.replace(/^-+/, "")}'\n`);
+  const refuse = (words: string): number => {
+    io.stderr.write(`top: ${words}\n`);
     return 1;
-  }
+  };
+  if (options.unknown !== undefined) return refuse(`unknown option '${options.unknown.replace(/^-+/, "")}'`);
   const delayMs = Math.min(Math.round(Number(options.value("delay") ?? 3) * 1000), 2 ** 31 - 1);
   const pictures = Number(options.value("iterations") ?? Infinity);
-  const bad = !(delayMs >= 0)
-    ? `delay interval '${options.value("delay")!}'`
-    : pictures >= 1
-      ? undefined
-      : `iterations argument '${options.value("iterations")!}'`;
-  if (bad !== undefined) {
-    io.stderr.write(`top: bad ${bad}\n`);
-    return 1;
-  }
+  if (Number.isNaN(delayMs)) return refuse(`bad delay interval '${options.value("delay")!}'`);
+  if (delayMs < 0) return refuse("-d requires positive argument");
+  if (!(pictures >= 1)) return refuse(`bad iterations argument '${options.value("iterations")!}'`);
   let last: Sample | undefined;
   const next = (): string => {
     const { text, sample } = picture(shell, last, options);
