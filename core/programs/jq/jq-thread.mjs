@@ -44,7 +44,8 @@ const code = new WebAssembly.Module(readFileSync(existsSync(beside) ? beside : c
 function ask(question) {
   const { answered, answers } = workerData;
   parentPort.postMessage(question);
-  Atomics.wait(answered, 0, 0);
+  // the call to wake up for the answer before may come only now
+  while (Atomics.load(answered, 0) === 0) Atomics.wait(answered, 0, 0);
   Atomics.store(answered, 0, 0);
   return receiveMessageOnPort(answers).message;
 }
