@@ -59,6 +59,12 @@ describe("Ctrl-C ends without a word, and without a result of half the input", (
   });
 });
 
+it("a shell ends although a job of it ignores SIGTERM, and one that tidies up has its time", { timeout: 20_000 }, async () => {
+  const job = (action: string, name: string): string => `bash -c 'trap "${action}" TERM; touch ${name}; while :; do sleep 0.02; done' &`;
+  await runLines(world, job(":", "deaf"), job("sleep 0.2; echo done >tidied; exit", "tidy"), "until [ -e deaf -a -e tidy ]; do sleep 0.01; done");
+  expect((await runLines(world, "cat tidied; ps aux | grep -c '[t]ouch deaf'")).out).toBe("done\n0\n");
+});
+
 describe("what would have no end is refused", () => {
   const [memory, fork, nested] = [/xmalloc: cannot allocate memory/, /fork: Resource temporarily unavailable/, /maximum eval and source nesting level/];
   it.each([

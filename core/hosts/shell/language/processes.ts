@@ -24,6 +24,8 @@ const JOBS_MAX = 1024;
 /** As long as bash tries again. */
 const FORK_WAIT_MS = 15_000;
 const LOOK_MS = 100;
+/** For the traps of jobs whose shell ends: one that goes on would keep its terminal and its lab from closing. */
+const GRACE_MS = 5000;
 
 /** A function cannot be frozen: a stopped one is held where it next reads, writes, starts a command or ends. */
 export class Process {
@@ -295,6 +297,8 @@ export class Processes {
   async endAll(): Promise<void> {
     this.table.logins.delete(this);
     for (const process of this.own.keys()) process.kill("SIGTERM");
+    await this.settled(GRACE_MS);
+    for (const process of this.own.keys()) process.kill("SIGKILL");
     await Promise.all(this.own.values());
   }
 }
