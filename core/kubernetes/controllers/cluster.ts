@@ -206,7 +206,7 @@ export class Cluster {
 
   /** An Event about an object, as its component would record it. */
   async tell(about: KubeObject, type: "Normal" | "Warning", reason: string, message: string, component: string): Promise<void> {
-    const { namespace, name = "", uid = "", resourceVersion = "" } = about.metadata;
+    const { namespace = "", name = "", uid = "", resourceVersion = "" } = about.metadata;
     const suffix = `${Math.floor(this.clock.now()).toString(16)}${Math.floor(this.options.draw() * 65536)
       .toString(16)
       .padStart(4, "0")}${(this.events++ % 16).toString(16)}`;
@@ -214,7 +214,7 @@ export class Cluster {
     const event = {
       apiVersion: "v1",
       kind: "Event",
-      metadata: { name: `${name}.${suffix}`, namespace: namespace ?? "default" },
+      metadata: { name: `${name}.${suffix}`, namespace: namespace || "default" },
       involvedObject: { apiVersion: about.apiVersion, kind: about.kind, name, namespace, uid, resourceVersion },
       reason,
       message,
