@@ -3,6 +3,8 @@
  * warning and field of the answers is to be the same.
  *
  *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/same-answers.test.ts
+ *
+ * Of the slips in each object it tries every tenth; `SLIPS=all` tries all.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -16,8 +18,10 @@ import { handling, making, WATCHES, withStatus } from "./questions/objects.ts";
 import { homeOf, type Manifest, type Question } from "./questions/question.ts";
 import { REFUSALS } from "./questions/refusals.ts";
 import { RULES, SHARING } from "./questions/rules.ts";
+import { slipsOf, TAKEN_DIFFERENTLY } from "./questions/slips.ts";
 
 const program = process.env["PEER_KUBE_APISERVER"];
+const SLIP_STEP = process.env["SLIPS"] === "all" ? 1 : 10;
 const objectsOf = (file: string): Manifest[] =>
   parseAllDocuments(readFileSync(join(import.meta.dirname, file), "utf8")).map((document) => document.toJS() as Manifest);
 const objects = ["custom-type.yaml", "all-types.yaml"].flatMap(objectsOf);
@@ -66,6 +70,12 @@ function apart(own: unknown, ours: unknown, path = ""): string[] {
   return [...new Set([...Object.keys(a), ...Object.keys(b)])].flatMap((name) => apart(a[name], b[name], `${path}.${name}`));
 }
 
+/** Whether it is taken, and if not, which fields are named for which kind of reason. */
+function verdict({ status, body }: Answer): string {
+  const causes = (body as { details?: { causes?: { field: string; reason: string }[] } }).details?.causes ?? [];
+  return [status, ...new Set(causes.map(({ field, reason }) => `${field} ${reason}`).sort())].join(", ");
+}
+
 describe.skipIf(program === undefined)(
   "Kubernetes' own kube-apiserver beside ours (PEER_KUBE_APISERVER: its path, from a release of Kubernetes or conda-forge's kubernetes-server)",
   { timeout: 300_000 },
@@ -86,8 +96,21 @@ describe.skipIf(program === undefined)(
       return found;
     }
 
-    it("objects are made alike", async () => {
+    let slips = 0;
+    /** As dry runs, before the object itself is there. */
+    async function slipsTakenDifferently({ status: _, ...object }: Manifest): Promise<string[]> {
+      const found: string[] = [];
+      for (const { what, object: body } of slipsOf(object)) {
+        if (slips++ % SLIP_STEP !== 0 || TAKEN_DIFFERENTLY.some(([known]) => known.test(what))) continue;
+        const [own, ours] = (await servers.both({ method: "POST", path: `${homeOf(object)}?dryRun=All`, body })).map(verdict);
+        if (own !== ours) found.push(`${what}: ${own} | ${ours}`);
+      }
+      return found;
+    }
+
+    it("objects are refused alike with a slip, and made alike without", async () => {
       for (const object of objects) {
+        expect.soft(await slipsTakenDifferently(object)).toEqual([]);
         expect(await differences([making(object)])).toEqual([]);
         // two refusals would be alike too
         const path = `${homeOf(object)}/${object.metadata.name}`;
@@ -142,6 +165,7 @@ describe.skipIf(program === undefined)(
         // admission learns of what was made before, such as a priority class, a moment later
         const trial: Question = { ...making(object), path: `${homeOf(object)}?dryRun=All` };
         await expect.poll(async () => (await servers.both(trial))[0].body, { timeout: 30_000 }).toMatchObject({ kind: object.kind });
+        expect.soft(await slipsTakenDifferently(object)).toEqual([]);
         // ours does not warn of fields that are deprecated or have no effect
         expect.soft(await differences(withStatus(object), /^\.warnings/)).toEqual([]);
       }

@@ -19,6 +19,8 @@ function prune(schema: Json, value: unknown, path: string, unknown: string[], to
     const inner = path === "" ? name : `${path}.${name}`;
     const known = properties[name];
     const ours = (top || schema["x-kubernetes-embedded-resource"] === true) && ["apiVersion", "kind", "metadata"].includes(name);
+    // a null where none is allowed is taken for nothing
+    if (one === null && isObject(known) && known["nullable"] !== true) continue;
     if (isObject(known) && !ours) result[name] = prune(known, one, inner, unknown, false);
     else if (ours || schema["x-kubernetes-preserve-unknown-fields"] === true || rest === true) result[name] = one;
     else if (isObject(rest)) result[name] = prune(rest, one, inner, unknown, false);

@@ -172,6 +172,8 @@ class Reading {
       case "Quantity": {
         const text = canonicalQuantity(value);
         if (text === undefined) {
+          // 64mi: Go's letters of suffixes, in an order that means nothing
+          if (/^[+-]?\d+\.?\d*[eEinumkKMGTP]+$/.test(String(value))) throw new ShapeError("unable to parse quantity's suffix");
           throw new ShapeError("quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'");
         }
         return text;

@@ -7,7 +7,7 @@ export interface Instant {
 
 /** undefined for text that is not RFC 3339 */
 export function parseTime(text: string): Instant | undefined {
-  const match = /^(\d{4}-\d\d-\d\d[Tt]\d\d:\d\d:\d\d)(?:\.(\d+))?([Zz]|[+-]\d\d:\d\d)$/.exec(text);
+  const match = /^(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)$/.exec(text);
   if (match === null) return undefined;
   const millis = Date.parse(`${match[1] ?? ""}${match[3] ?? "Z"}`);
   if (Number.isNaN(millis)) return undefined;

@@ -145,7 +145,7 @@ export class Writes {
       const write: Write = { operation: "UPDATE", type: this.type, subresource, object: next, old: current, context };
       await this.around.admission.mutate(write);
       this.judge(next, [
-        ...this.around.kinds.validate(next, this.type.schema),
+        ...this.newlyWrong(next, current),
         // these change a pod as nobody else may, and nothing else of it
         ...(subresource === "binding" || subresource === "ephemeralcontainers" ? [] : this.around.kinds.validateUpdate(next, current)),
       ]);
@@ -159,6 +159,15 @@ export class Writes {
       const written = await this.writeAt(namespace, name, current.metadata.resourceVersion, next, current);
       if (written !== undefined) return written;
     }
+  }
+
+  /** What was stored before there was a rule against it can still be labelled, given a status and rid of its finalizers. */
+  private newlyWrong(next: KubeObject, current: KubeObject): readonly FieldError[] {
+    const { kinds } = this.around;
+    const errors = kinds.validate(next, this.type.schema);
+    if (errors.length === 0 || this.type.custom) return errors;
+    const known = new Set(kinds.validate(current, this.type.schema).map((error) => kinds.fieldErrorText(error)));
+    return errors.filter((error) => !known.has(kinds.fieldErrorText(error)));
   }
 
   /** @returns undefined where another writer was faster: everything is made again from what it left */

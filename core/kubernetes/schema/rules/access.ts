@@ -1,6 +1,6 @@
 /** The rules of roles and who has them (pkg/apis/rbac/validation). */
 import type { KubeObject } from "../object.ts";
-import { type Findings, items, part } from "./findings.ts";
+import { type Findings, items, missing, part } from "./findings.ts";
 import { strings } from "./printed.ts";
 
 export function binding(findings: Findings, object: KubeObject): void {
@@ -14,6 +14,7 @@ export function binding(findings: Findings, object: KubeObject): void {
     if (subject["name"] === undefined || subject["name"] === "") findings.required(`${path}.name`);
     findings.mustBe(`${path}.kind`, kind, ["ServiceAccount", "User", "Group"]);
     if (kind === "User" || kind === "Group") findings.oneOf(`${path}.apiGroup`, subject["apiGroup"], ["rbac.authorization.k8s.io"]);
+    if (kind === "ServiceAccount" && !missing(subject, "name")) findings.name(`${path}.name`, subject["name"], "subdomain");
     if (kind === "ServiceAccount" && namespace === "" && object.kind === "ClusterRoleBinding") findings.required(`${path}.namespace`);
   }
 }

@@ -2,19 +2,30 @@
 import type { FieldError, FieldErrorType } from "../object.ts";
 import { isObject } from "../read.ts";
 
-type Json = Record<string, unknown>;
+export type Json = Record<string, unknown>;
 
-export const LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
-export const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
+const LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
+const SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 export const QUALIFIED_NAME = /^([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/;
-export const LABEL_TEXT =
+const LABEL_TEXT =
   "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')";
-export const SUBDOMAIN_TEXT =
+const SUBDOMAIN_TEXT =
   "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')";
+const DNS_1035 = /^[a-z]([-a-z0-9]*[a-z0-9])?$/;
+const DNS_1035_TEXT =
+  "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')";
 const QUALIFIED_TEXT =
   "name part must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')";
 const VALUE_TEXT =
   "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
+
+/** The forms of names: how long, by which rule, and what is said of one that breaks it. */
+const NAMES = {
+  label: [63, LABEL, LABEL_TEXT],
+  subdomain: [253, SUBDOMAIN, SUBDOMAIN_TEXT],
+  dns1035: [63, DNS_1035, DNS_1035_TEXT],
+  labelValue: [63, /^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$/, VALUE_TEXT],
+} as const;
 
 const INT32_MAX = 2 ** 31 - 1;
 
@@ -50,10 +61,34 @@ export class Findings {
   notNegative(field: string, value: unknown): void {
     if (typeof value === "number" && value < 0) this.invalid(field, value, "must be greater than or equal to 0");
   }
+  forbidden(field: string, detail: string): void {
+    this.add("FieldValueForbidden", field, detail);
+  }
+  duplicate(field: string, value: unknown, detail = ""): void {
+    this.add("FieldValueDuplicate", field, detail, value);
+  }
+  /** Each of these fields of `value` has to be there. */
+  given(path: string, value: Json, ...names: readonly string[]): void {
+    for (const name of names) if (missing(value, name)) this.required(path === "" ? name : `${path}.${name}`);
+  }
+  /** No value may be there twice. */
+  distinct(values: readonly unknown[], fieldOf: (index: number) => string): void {
+    const seen = new Set<unknown>();
+    for (const [index, value] of values.entries()) {
+      if (seen.has(value)) this.duplicate(fieldOf(index), value);
+      seen.add(value);
+    }
+  }
+  name(field: string, value: unknown, form: keyof typeof NAMES): void {
+    const [most, rule, words] = NAMES[form];
+    const text = String(value ?? "");
+    if (text.length > most) this.invalid(field, text, `must be no more than ${most} characters`);
+    if (!rule.test(text)) this.invalid(field, text, words);
+  }
+  /** The name of a part of an object, which it has to have. */
   label(field: string, value: unknown): void {
     if (typeof value !== "string" || value === "") this.required(field);
-    else if (value.length > 63) this.invalid(field, value, "must be no more than 63 characters");
-    else if (!LABEL.test(value)) this.invalid(field, value, LABEL_TEXT);
+    else this.name(field, value, "label");
   }
   /** The name of a port (IANA_SVC_NAME). */
   portName(field: string, value: string): void {
@@ -77,21 +112,29 @@ export function part(object: Json, name: string): Json {
   return isObject(value) ? value : {};
 }
 
-export function qualified(findings: Findings, field: string, key: string): void {
+export function texts(value: unknown): string[] {
+  return Array.isArray(value) ? value.map(String) : [];
+}
+
+export function missing(value: Json, field: string): boolean {
+  return (value[field] ?? "") === "";
+}
+
+/** A name with or without a domain before it, as the keys of labels are. */
+export function qualified(findings: Findings, field: string, value: unknown): void {
+  const key = String(value ?? "");
   const slash = key.indexOf("/");
   const name = key.slice(slash + 1);
   if (slash >= 0 && !SUBDOMAIN.test(key.slice(0, slash))) findings.invalid(field, key, `prefix part ${SUBDOMAIN_TEXT}`);
   if (name === "") findings.invalid(field, key, "name part must be non-empty");
   else if (name.length > 63) findings.invalid(field, key, "name part must be no more than 63 characters");
-  else if (!QUALIFIED_NAME.test(name)) findings.invalid(field, key, QUALIFIED_TEXT);
+  if (!QUALIFIED_NAME.test(name)) findings.invalid(field, key, QUALIFIED_TEXT);
 }
 
 export function validateLabels(findings: Findings, field: string, labels: unknown): void {
   if (!isObject(labels)) return;
   for (const [key, value] of Object.entries(labels)) {
     qualified(findings, field, key);
-    if (typeof value !== "string" || value === "") continue;
-    if (value.length > 63) findings.invalid(field, value, "must be no more than 63 characters");
-    else if (!QUALIFIED_NAME.test(value)) findings.invalid(field, value, VALUE_TEXT);
+    if (typeof value === "string") findings.name(field, value, "labelValue");
   }
 }

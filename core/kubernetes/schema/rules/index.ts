@@ -3,44 +3,33 @@
  * corner is here; what is refused is refused with the right words.
  */
 import type { FieldError, FieldErrorType, KubeObject } from "../object.ts";
-import { isObject } from "../read.ts";
 import { RESOURCES } from "../resources.ts";
 import type { Schema } from "../schema.ts";
 import { groupOf, messageOf } from "../table/registry.ts";
 import { binding, role } from "./access.ts";
 import { validateSchema } from "./custom.ts";
-import { configuration, secret, volume, volumeClaim } from "./data.ts";
-import { Findings, items, part } from "./findings.ts";
+import { configuration, secret } from "./data.ts";
+import { definition } from "./definition.ts";
+import { event } from "./events.ts";
+import { Findings, part } from "./findings.ts";
+import { budget, limitRange, node, quota } from "./limits.ts";
 import { validateMetadata } from "./metadata.ts";
-import { ingress, networkPolicy, service } from "./network.ts";
-import { validatePodSpec } from "./pod.ts";
+import { endpoints, endpointSlice, ingress, ingressClass, networkPolicy, service } from "./network.ts";
+import { pod } from "./pod.ts";
 import { Printed } from "./printed.ts";
+import { attachment, capacity, driver, driversOfNode, storageClass, validateClaimSpec, volume } from "./storage.ts";
 import { autoscaler, cronJob, job, replicationController, workload } from "./workloads.ts";
 import { apiService, signingRequest, webhooks } from "./extensions.ts";
 
 export { validateUpdate } from "./update.ts";
 
-function definition(findings: Findings, object: KubeObject): void {
-  const spec = part(object, "spec");
-  const names = part(spec, "names");
-  if (typeof spec["group"] !== "string" || spec["group"] === "") findings.required("spec.group");
-  else if (!spec["group"].includes(".")) findings.invalid("spec.group", spec["group"], "should be a domain with at least one dot");
-  for (const name of ["plural", "kind"]) if (typeof names[name] !== "string" || names[name] === "") findings.required(`spec.names.${name}`);
-  findings.oneOf("spec.scope", spec["scope"] ?? "missing", ["Cluster", "Namespaced"]);
-  const versions = items(spec["versions"]);
-  if (versions.filter((version) => version["storage"] === true).length !== 1) {
-    findings.invalid("spec.versions", versions, "must have exactly one version marked as storage version");
-  }
-  for (const [index, version] of versions.entries()) {
-    const path = `spec.versions[${index}]`;
-    const schema = part(version, "schema")["openAPIV3Schema"];
-    if (!isObject(schema)) findings.required(`${path}.schema.openAPIV3Schema`, "schemas are required");
-    else if (schema["type"] !== "object") findings.invalid(`${path}.schema.openAPIV3Schema.type`, schema["type"], "must be object at the root");
-  }
-}
-
 const RULES: Readonly<Record<string, (findings: Findings, object: KubeObject) => void>> = {
-  Pod: (findings, object) => validatePodSpec(findings, "spec", part(object, "spec")),
+  Pod: pod,
+  Node: node,
+  Event: event,
+  PodDisruptionBudget: budget,
+  LimitRange: limitRange,
+  ResourceQuota: quota,
   Deployment: workload,
   ReplicaSet: workload,
   ReplicationController: replicationController,
@@ -50,7 +39,10 @@ const RULES: Readonly<Record<string, (findings: Findings, object: KubeObject) =>
   CronJob: cronJob,
   HorizontalPodAutoscaler: autoscaler,
   Service: service,
+  Endpoints: endpoints,
+  EndpointSlice: endpointSlice,
   Ingress: ingress,
+  IngressClass: ingressClass,
   NetworkPolicy: networkPolicy,
   RoleBinding: binding,
   ClusterRoleBinding: binding,
@@ -59,7 +51,12 @@ const RULES: Readonly<Record<string, (findings: Findings, object: KubeObject) =>
   ConfigMap: configuration,
   Secret: secret,
   PersistentVolume: volume,
-  PersistentVolumeClaim: volumeClaim,
+  PersistentVolumeClaim: (findings, object) => validateClaimSpec(findings, "spec", part(object, "spec")),
+  StorageClass: storageClass,
+  CSIDriver: driver,
+  CSINode: driversOfNode,
+  CSIStorageCapacity: capacity,
+  VolumeAttachment: attachment,
   CustomResourceDefinition: definition,
   MutatingWebhookConfiguration: webhooks,
   ValidatingWebhookConfiguration: webhooks,

@@ -2,31 +2,21 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../object.ts";
 import { groupOf } from "../table/registry.ts";
-import { type Findings, LABEL, LABEL_TEXT, part, QUALIFIED_NAME, qualified, SUBDOMAIN, SUBDOMAIN_TEXT, validateLabels } from "./findings.ts";
+import { type Findings, part, QUALIFIED_NAME, qualified, validateLabels } from "./findings.ts";
 import { strings } from "./printed.ts";
 
-const DNS_1035 = /^[a-z]([-a-z0-9]*[a-z0-9])?$/;
-const DNS_1035_TEXT =
-  "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')";
 const FINALIZERS = ["kubernetes", "orphan", "foregroundDeletion"];
 const FIXED = ["name", "namespace", "uid", "creationTimestamp", "deletionTimestamp"] as const;
 
 function nameIs(findings: Findings, object: KubeObject, name: string): void {
   const field = "metadata.name";
-  const label = (rule: RegExp, text: string): void => {
-    if (name.length > 63) findings.invalid(field, name, "must be no more than 63 characters");
-    if (!rule.test(name)) findings.invalid(field, name, text);
-  };
   // the names of these groups are path segments, and whoever writes an event names it after what it is about
-  if (["rbac.authorization.k8s.io", "certificates.k8s.io", "apiregistration.k8s.io"].includes(groupOf(object.apiVersion).group)) {
+  if (["rbac.authorization.k8s.io", "certificates.k8s.io", "apiregistration.k8s.io", "policy"].includes(groupOf(object.apiVersion).group)) {
     if (name === "." || name === "..") findings.invalid(field, name, `may not be '${name}'`);
     else if (/[/%]/.test(name)) findings.invalid(field, name, `may not contain '${name.includes("/") ? "/" : "%"}'`);
-  } else if (object.kind === "Namespace" || object.kind === "StatefulSet") label(LABEL, LABEL_TEXT);
-  else if (object.kind === "Service") label(DNS_1035, DNS_1035_TEXT);
-  else if (object.kind !== "Event") {
-    if (name.length > 253) findings.invalid(field, name, "must be no more than 253 characters");
-    if (!SUBDOMAIN.test(name)) findings.invalid(field, name, SUBDOMAIN_TEXT);
-  }
+  } else if (object.kind === "Namespace" || object.kind === "StatefulSet") findings.name(field, name, "label");
+  else if (object.kind === "Service") findings.name(field, name, "dns1035");
+  else if (object.kind !== "Event" || object.apiVersion !== "v1") findings.name(field, name, "subdomain");
   if (object.kind !== "CustomResourceDefinition") return;
   const spec = part(object, "spec");
   if (name !== `${String(part(spec, "names")["plural"] ?? "")}.${String(spec["group"] ?? "")}`)

@@ -3,12 +3,10 @@ import { isDeepStrictEqual } from "node:util";
 import type { FieldError, KubeObject } from "../object.ts";
 import { isObject } from "../read.ts";
 import { messageOf } from "../table/registry.ts";
-import { VOLUME_SOURCES } from "./data.ts";
-import { Findings, items, part } from "./findings.ts";
+import { Findings, items, type Json, part } from "./findings.ts";
 import { validateMetadataUpdate } from "./metadata.ts";
 import { labelSelector, roleRef, strings } from "./printed.ts";
-
-type Json = Record<string, unknown>;
+import { VOLUME_SOURCES } from "./storage.ts";
 
 const IMMUTABLE: Readonly<Record<string, readonly string[]>> = {
   Deployment: ["spec.selector"],

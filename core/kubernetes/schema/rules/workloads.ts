@@ -2,32 +2,15 @@
 import { cronProblem } from "../../../ground/schedule/cron-problem.ts";
 import type { KubeObject } from "../object.ts";
 import { isObject } from "../read.ts";
-import { type Findings, items, part, validateLabels } from "./findings.ts";
+import { type Findings, items, type Json, part, validateLabels } from "./findings.ts";
 import { validatePodSpec } from "./pod.ts";
 import { intOrString, labelMap, labelSelector, Printed } from "./printed.ts";
-
-type Json = Record<string, unknown>;
+import { validateSelector } from "./selectors.ts";
 
 /** The name of a job is the cron job's, and eleven characters of its time. */
 const CRON_NAME_MAX = 52;
 const UNLIKE = "`selector` does not match template `labels`";
 const PERCENT = /^[0-9]+%$/;
-
-/** @returns whether its expressions make sense */
-export function validateSelector(findings: Findings, field: string, selector: Json): boolean {
-  const before = findings.errors.length;
-  validateLabels(findings, `${field}.matchLabels`, selector["matchLabels"]);
-  for (const [index, one] of items(selector["matchExpressions"]).entries()) {
-    const path = `${field}.matchExpressions[${index}]`;
-    const some = Array.isArray(one["values"]) && one["values"].length > 0;
-    if (one["operator"] === "In" || one["operator"] === "NotIn") {
-      if (!some) findings.required(`${path}.values`, "must be specified when `operator` is 'In' or 'NotIn'");
-    } else if (one["operator"] === "Exists" || one["operator"] === "DoesNotExist") {
-      if (some) findings.add("FieldValueForbidden", `${path}.values`, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'");
-    } else findings.invalid(`${path}.operator`, one["operator"], "not a valid selector operator");
-  }
-  return findings.errors.length === before;
-}
 
 function matches(selector: Json, labels: Json): boolean {
   const exact = Object.entries(part(selector, "matchLabels")).every(([key, value]) => labels[key] === value);
@@ -62,7 +45,9 @@ function selection(findings: Findings, { kind }: KubeObject, spec: Json, labels:
   } else if (!matches(selector, labels)) unlike();
 }
 
-function share(findings: Findings, field: string, value: unknown): void {
+/** A number of pods, or a percentage of them. */
+export function share(findings: Findings, field: string, value: unknown): void {
+  findings.notNegative(field, value);
   if (typeof value === "string" && !PERCENT.test(value)) {
     findings.invalid(
       field,
@@ -103,6 +88,13 @@ export function workload(findings: Findings, object: KubeObject): void {
   selection(findings, object, spec, labels);
   podTemplate(findings, spec);
   if (object.kind === "Deployment") deployment(findings, spec);
+  const { type = "RollingUpdate" } = part(spec, "updateStrategy");
+  if (type === "RollingUpdate" || type === "OnDelete") return;
+  const printed = (rolling: string): Printed =>
+    new Printed(`apps.${object.kind}UpdateStrategy{Type:${JSON.stringify(type)}, RollingUpdate:(*apps.${rolling})(nil)}`);
+  if (object.kind === "StatefulSet")
+    findings.invalid("spec.updateStrategy", printed("RollingUpdateStatefulSetStrategy"), "must be 'RollingUpdate' or 'OnDelete'");
+  else findings.add("FieldValueNotSupported", "spec.updateStrategy", 'supported values: "RollingUpdate", "OnDelete"', printed("RollingUpdateDaemonSet"));
 }
 
 /** What was there before replica sets: it chooses by labels alone. */
@@ -144,11 +136,14 @@ export function job(findings: Findings, path: string, spec: Json): void {
   const pod = part(part(spec, "template"), "spec");
   validatePodSpec(findings, `${path}.template.spec`, pod);
   if (pod["restartPolicy"] === "Always") findings.required(`${path}.template.spec.restartPolicy`, 'valid values: "OnFailure", "Never"');
+  else findings.oneOf(`${path}.template.spec.restartPolicy`, pod["restartPolicy"], ["OnFailure", "Never"]);
 }
 
 function isTimeZone(name: string): boolean {
   try {
-    return new Intl.DateTimeFormat("en", { timeZone: name }).resolvedOptions().timeZone !== "";
+    // for Go they are files, whose case counts; Intl answers some, such as Asia/Kolkata, with another name of theirs
+    const known = new Intl.DateTimeFormat("en", { timeZone: name }).resolvedOptions().timeZone;
+    return known === name || known.toLowerCase() !== name.toLowerCase();
   } catch {
     return false;
   }
@@ -163,7 +158,8 @@ export function cronJob(findings: Findings, object: KubeObject): void {
   else if (problem !== undefined) findings.invalid("spec.schedule", schedule, problem);
   findings.notNegative("spec.startingDeadlineSeconds", spec["startingDeadlineSeconds"]);
   findings.oneOf("spec.concurrencyPolicy", spec["concurrencyPolicy"], ["Allow", "Forbid", "Replace"]);
-  if (typeof spec["timeZone"] === "string" && !isTimeZone(spec["timeZone"]))
+  if (spec["timeZone"] === "") findings.invalid("spec.timeZone", "", "timeZone must be nil or non-empty string");
+  else if (typeof spec["timeZone"] === "string" && !isTimeZone(spec["timeZone"]))
     findings.invalid("spec.timeZone", spec["timeZone"], `unknown time zone ${spec["timeZone"]}`);
   job(findings, "spec.jobTemplate.spec", part(part(spec, "jobTemplate"), "spec"));
   if ((object.metadata.name ?? "").length > CRON_NAME_MAX)
@@ -186,7 +182,9 @@ export function autoscaler(findings: Findings, object: KubeObject): void {
   if (min < 1) findings.invalid("spec.minReplicas", min, "must be greater than or equal to 1");
   if (max < 1) findings.invalid("spec.maxReplicas", max, "must be greater than 0");
   if (max < min) findings.invalid("spec.maxReplicas", max, "must be greater than or equal to `minReplicas`");
-  for (const name of ["kind", "name"]) if (target[name] === undefined || target[name] === "") findings.required(`spec.scaleTargetRef.${name}`);
+  findings.given("spec.scaleTargetRef", target, "kind", "name");
+  if (min === 0 && !items(spec["metrics"]).some(({ type }) => type === "Object" || type === "External"))
+    findings.forbidden("spec.metrics", "must specify at least one Object or External metric to support scaling to zero replicas");
   for (const [index, metric] of items(spec["metrics"]).entries()) {
     const source = METRICS[String(metric["type"])];
     if (source !== undefined && metric[source] === undefined)

@@ -13,6 +13,13 @@ export interface AddressWays extends Lookups {
   readonly draw: () => number;
 }
 
+/** Who changes the type or the policy need not take away the port that only the former had. */
+function dropOfBalancer(service: KubeObject, old: KubeObject): void {
+  const spec = part(service, "spec");
+  const isChecked = spec["type"] === "LoadBalancer" && spec["externalTrafficPolicy"] === "Local";
+  if (!isChecked && spec["healthCheckNodePort"] === part(old, "spec")["healthCheckNodePort"]) delete spec["healthCheckNodePort"];
+}
+
 export class ServiceAddresses {
   /** addresses are given out one service after the other */
   private turn: Promise<unknown> = Promise.resolve();
@@ -21,6 +28,7 @@ export class ServiceAddresses {
 
   /** @throws ApiError */
   async give({ type, object, old }: Write): Promise<void> {
+    if (old !== undefined) dropOfBalancer(object, old);
     if (old !== undefined && textAt(object, "spec.type") === textAt(old, "spec.type")) return;
     if (old !== undefined && textAt(object, "spec.type") === "ClusterIP") {
       for (const port of listAt(object, "spec.ports").filter(isMap)) delete port["nodePort"];

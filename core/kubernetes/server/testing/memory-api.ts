@@ -3,18 +3,19 @@ import type { Clock } from "../../../ground/platform/clock.ts";
 import { Api } from "../api.ts";
 import { ClusterIps } from "../cluster-ips.ts";
 import { noEncryption } from "../encryption-config.ts";
+import type { Kinds } from "../kinds.ts";
 import type { WriteContext } from "../writes.ts";
 import { MemoryStore } from "./memory-store.ts";
 import { plainKinds } from "./plain-kinds.ts";
 
 export const TESTER: WriteContext = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined };
 
-export function memoryApi(clock: Clock): Api {
+export function memoryApi(clock: Clock, kinds: Kinds = plainKinds): Api {
   let uid = 0;
   return new Api({
     store: new MemoryStore(),
     root: "/registry",
-    kinds: plainKinds,
+    kinds,
     transformerFor: noEncryption,
     eventTtl: 3600,
     watchCache: false,

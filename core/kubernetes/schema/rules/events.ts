@@ -1,0 +1,22 @@
+/** The rules of events (pkg/apis/core/validation/events.go). Those that are written through events.k8s.io have to say more. */
+import type { KubeObject } from "../object.ts";
+import { isObject } from "../read.ts";
+import { type Findings, missing, part, qualified } from "./findings.ts";
+
+export function event(findings: Findings, object: KubeObject): void {
+  const { namespace: about = "" } = part(object, "involvedObject");
+  const { eventTime, series, type = "" } = object;
+  if (object.apiVersion === "v1") {
+    if (missing(object, "eventTime") && object.metadata.namespace !== (about === "" ? "default" : about))
+      findings.invalid("involvedObject.namespace", about, "does not match event.namespace");
+    return;
+  }
+  if (isObject(series)) {
+    if (Number(series["count"] ?? 0) < 2) findings.invalid("series.count", "", "should be at least 2");
+    findings.given("series", series, "lastObservedTime");
+  }
+  if (type !== "Normal" && type !== "Warning") findings.invalid("type", "", `has invalid value: ${String(type)}`);
+  if (typeof eventTime !== "string") return findings.required("eventTime");
+  findings.given("", object, "reportingController", "reportingInstance", "action", "reason");
+  qualified(findings, "reportingController", object["reportingController"]);
+}

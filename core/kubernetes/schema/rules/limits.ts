@@ -1,0 +1,55 @@
+/** The rules of what holds pods back: taints of nodes, budgets, ranges of limits, quotas. */
+import type { KubeObject } from "../object.ts";
+import { type Findings, items, missing, part, qualified, texts } from "./findings.ts";
+import { EFFECTS } from "./pod.ts";
+import { Printed } from "./printed.ts";
+import { validateSelector } from "./selectors.ts";
+import { share } from "./workloads.ts";
+
+const SCOPES = ["Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "PriorityClass", "CrossNamespacePodAffinity"];
+
+export function node(findings: Findings, object: KubeObject): void {
+  const taints = items(part(object, "spec")["taints"]);
+  for (const [index, taint] of taints.entries()) {
+    // Kubernetes names the place where they once were
+    const path = `metadata.taints[${index}]`;
+    const { key, value = "", effect } = taint;
+    qualified(findings, `${path}.key`, key);
+    findings.name(`${path}.value`, value, "labelValue");
+    findings.given(path, taint, "effect");
+    findings.oneOf(`${path}.effect`, effect, EFFECTS);
+    if (!taints.slice(0, index).some((other) => other["key"] === key && other["effect"] === effect)) continue;
+    const printed = `core.Taint{Key:${JSON.stringify(key)}, Value:${JSON.stringify(value)}, Effect:${JSON.stringify(effect)}, TimeAdded:<nil>}`;
+    findings.duplicate(path, new Printed(printed), "taints must be unique by key and effect pair");
+  }
+}
+
+export function budget(findings: Findings, object: KubeObject): void {
+  const spec = part(object, "spec");
+  for (const name of ["minAvailable", "maxUnavailable"]) share(findings, `spec.${name}`, spec[name]);
+  validateSelector(findings, "spec.selector", part(spec, "selector"));
+}
+
+export function limitRange(findings: Findings, object: KubeObject): void {
+  const limits = items(part(object, "spec")["limits"]);
+  for (const [index, one] of limits.entries()) {
+    const path = `spec.limits[${index}]`;
+    const type = String(one["type"] ?? "");
+    const before = findings.errors.length;
+    qualified(findings, `${path}.type`, type);
+    if (findings.errors.length === before && !type.includes("/") && !["Pod", "Container", "PersistentVolumeClaim"].includes(type))
+      findings.invalid(`${path}.type`, type, "must be a standard limit type or fully qualified");
+    if (type === "PersistentVolumeClaim" && missing(part(one, "min"), "storage") && missing(part(one, "max"), "storage"))
+      findings.required(`${path}.limits`, "either minimum or maximum storage value is required, but neither was provided");
+  }
+  findings.distinct(
+    limits.map(({ type }) => type),
+    (index) => `spec.limits[${index}].type`,
+  );
+}
+
+export function quota(findings: Findings, object: KubeObject): void {
+  const scopes = texts(part(object, "spec")["scopes"]);
+  if (scopes.some((one) => !SCOPES.includes(one)))
+    findings.invalid("spec.scopes", new Printed(`[]core.ResourceQuotaScope{${scopes.map((one) => JSON.stringify(one)).join(", ")}}`), "unsupported scope");
+}

@@ -1,0 +1,51 @@
+/** The server's own logic together with the real table of kinds, which its other tests go without. */
+import { beforeEach, expect, it } from "vitest";
+import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { Cluster } from "../../kubernetes/controllers/cluster.ts";
+import { InnerDoor } from "../../kubernetes/controllers/inner-door.ts";
+import type { Api } from "../../kubernetes/server/api.ts";
+import { EVERYTHING } from "../../kubernetes/server/list-options.ts";
+import { memoryApi, TESTER } from "../../kubernetes/server/testing/memory-api.ts";
+import { kinds } from "./kinds.ts";
+
+let api: Api;
+let hasRules: boolean;
+
+beforeEach(async () => {
+  hasRules = true;
+  api = memoryApi(nodeClock, { ...kinds, validate: (object, schema) => (hasRules ? kinds.validate(object, schema) : []) });
+  await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, TESTER);
+});
+
+const patched = async (plural: string, namespace: string, name: string, patch: object): Promise<unknown> =>
+  (await api.named("", plural)!.writes.patch(namespace, name, "", "application/merge-patch+json", patch, false, TESTER)).object;
+
+it("what was stored before there was a rule against it can be changed, but not for the worse", async () => {
+  const taint = { key: "a", effect: "noschedule" };
+  hasRules = false;
+  await api.named("", "nodes")!.writes.create("", { metadata: { name: "old" }, spec: { taints: [taint] } }, TESTER);
+  hasRules = true;
+  expect(await patched("nodes", "", "old", { metadata: { labels: { a: "b" } } })).toMatchObject({
+    metadata: { labels: { a: "b" } },
+    spec: { taints: [taint] },
+  });
+  await expect(patched("nodes", "", "old", { spec: { taints: [taint, { key: "b" }] } })).rejects.toThrow(
+    'Node "old" is invalid: metadata.taints[1].effect: Required value',
+  );
+});
+
+it("a service that is no balancer any more loses the port of its health check", async () => {
+  const spec = { type: "LoadBalancer", externalTrafficPolicy: "Local", healthCheckNodePort: 30012, ports: [{ port: 80 }] };
+  await api.named("", "services")!.writes.create("default", { metadata: { name: "front" }, spec }, TESTER);
+  expect(await patched("services", "default", "front", { metadata: { labels: { a: "b" } } })).toHaveProperty("spec.healthCheckNodePort", 30012);
+  expect(await patched("services", "default", "front", { spec: { type: "NodePort" } })).not.toHaveProperty("spec.healthCheckNodePort");
+});
+
+it("an event about what is in no namespace is recorded in default", async () => {
+  const node = await api.named("", "nodes")!.writes.create("", { metadata: { name: "m1" } }, TESTER);
+  const cluster = new Cluster({ door: new InnerDoor(api), mirrored: {}, clock: nodeClock, draw: () => 0.5, log: () => undefined });
+  await cluster.tell(node, "Normal", "NodeNotReady", "Node m1 status is now: NodeNotReady", "node-controller");
+  const { items } = await api.named("", "events")!.reads.list("default", EVERYTHING);
+  expect(items).toMatchObject([{ reason: "NodeNotReady", involvedObject: { kind: "Node", name: "m1" } }]);
+  expect(items[0]).not.toHaveProperty("involvedObject.namespace");
+});
