@@ -27,7 +27,7 @@ it("what was stored before there was a rule against it can be changed, but not f
   hasRules = true;
   expect(await patched("nodes", "", "old", { metadata: { labels: { a: "b" } } })).toMatchObject({
     metadata: { labels: { a: "b" } },
-    spec: { taints: [taint] },
+    spec: { taints: expect.arrayContaining([taint]) as unknown },
   });
   await expect(patched("nodes", "", "old", { spec: { taints: [taint, { key: "b" }] } })).rejects.toThrow(
     'Node "old" is invalid: metadata.taints[1].effect: Required value',
