@@ -60,11 +60,12 @@ export function markControlPlane(machine: Machine, api: Api, node: NodeConfigura
   const labels = { [CONTROL_PLANE]: "", "node.kubernetes.io/exclude-from-external-load-balancers": "" };
   const taints = node.taints ?? [{ key: CONTROL_PLANE, effect: "NoSchedule" }];
   const words = (taint: unknown): string => `${textAt(taint, "key")}${textAt(taint, "value").replace(/^(?=.)/, "=")}:${textAt(taint, "effect")}`;
+  const isSame = (a: unknown, b: unknown): boolean => ["key", "effect"].every((field) => textAt(a, field) === textAt(b, field));
   const marking = `[mark-control-plane] Marking the node ${node.name} as control-plane by adding the`;
   machine.say(`${marking} labels: [${Object.keys(labels).join(" ")}]`);
   if (taints.length > 0) machine.say(`${marking} taints [${taints.map(words).join(" ")}]`);
   return patchNode(machine, api, node, (found) => ({
     metadata: { labels },
-    spec: { taints: [...taints, ...listAt(found, "spec.taints").filter((one) => !taints.some((other) => words(other) === words(one)))] },
+    spec: { taints: [...taints, ...listAt(found, "spec.taints").filter((one) => !taints.some((other) => isSame(other, one)))] },
   }));
 }
