@@ -166,8 +166,14 @@ export class Writes {
     const { kinds } = this.around;
     const errors = kinds.validate(next, this.type.schema);
     if (errors.length === 0 || this.type.custom) return errors;
-    const known = new Set(kinds.validate(current, this.type.schema).map((error) => kinds.fieldErrorText(error)));
-    return errors.filter((error) => !known.has(kinds.fieldErrorText(error)));
+    // what is wrong may move within its list; each old error excuses one
+    const placeless = (error: FieldError): string => kinds.fieldErrorText({ ...error, field: error.field.replace(/\[\d+\]/g, "[]") });
+    const known = kinds.validate(current, this.type.schema).map(placeless);
+    return errors.filter((error) => {
+      const at = known.indexOf(placeless(error));
+      if (at >= 0) known.splice(at, 1);
+      return at < 0;
+    });
   }
 
   /** @returns undefined where another writer was faster: everything is made again from what it left */

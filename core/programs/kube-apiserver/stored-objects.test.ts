@@ -29,6 +29,11 @@ it("what was stored before there was a rule against it can be changed, but not f
     metadata: { labels: { a: "b" } },
     spec: { taints: expect.arrayContaining([taint]) as unknown },
   });
+  const moved = [{ key: "b", effect: "NoSchedule" }, taint];
+  expect(await patched("nodes", "", "old", { spec: { taints: moved } })).toMatchObject({ spec: { taints: moved } });
+  await expect(patched("nodes", "", "old", { spec: { taints: [taint, { ...taint, key: "b" }] } })).rejects.toThrow(
+    "metadata.taints[1].effect: Unsupported value",
+  );
   await expect(patched("nodes", "", "old", { spec: { taints: [taint, { key: "b" }] } })).rejects.toThrow(
     'Node "old" is invalid: metadata.taints[1].effect: Required value',
   );
