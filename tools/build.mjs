@@ -46,10 +46,10 @@ const THREADS = ["core/etcd/server/password-thread.mjs", "core/programs/jq/jq-th
 const JQ = "jq.wasm";
 
 const PROGRAMS = {
-  etcd: { ownAuthorities: true },
+  etcd: { ownAuthorities: true, server: true },
   etcdctl: { tool: true, signals: true, ownAuthorities: true },
   etcdutl: { tool: true, signals: true },
-  "kube-apiserver": {},
+  "kube-apiserver": { server: true },
   "quorum-lab": { parts: [SHELL_LIBRARY], entry: "core/api/script.ts", calls: "main" },
 };
 

@@ -14,9 +14,12 @@ export const CACHE_HEAD_BYTES = 16;
  * For the shell an order, for node a string and a comment. Where NODE_EXTRA_CA_CERTS is set, as on many a company's machine, node reads
  * that file at each start, which is 40 ms of the 100 that etcdctl takes; authorities are those of the system's file here, as with etcd.
  */
-const firstLines = (nodeFlags) => `#!/bin/sh
-":" //; unset NODE_EXTRA_CA_CERTS; exec node ${nodeFlags}"$0" "$@"
+const firstLines = (nodeFlags, setting) => `#!/bin/sh
+":" //; unset NODE_EXTRA_CA_CERTS; ${setting}exec node ${nodeFlags}"$0" "$@"
 `;
+
+/** As a lab starts its servers (core/hosts/member/member-process.ts has the reason). */
+const ONE_ARENA = "export MALLOC_ARENA_MAX=1; ";
 
 /**
  * @param {string} name of the script in ../lib, without .js
@@ -25,12 +28,13 @@ const firstLines = (nodeFlags) => `#!/bin/sh
  * @param {boolean} [options.signals] SIGINT and SIGTERM are noted from the first line on: a program with an end of its own (core/programs/node-io.ts)
  *   finds those that came while it was loaded in globalThis[Symbol.for("quorum-lab.signals")]
  * @param {boolean} [options.ownAuthorities] it names the authorities of every TLS connection itself (core/ground/tls/authorities.ts): node's are not loaded
+ * @param {boolean} [options.server] it runs for long, and starts no other program
  * @param {string} [options.calls] the script runs nothing by itself: this export of it is the program
  * @param {boolean} [options.keeps] makes the caches: at the end, and whenever SIGUSR2 comes
  * @param {readonly string[]} [options.exports] it is no program but a module with these names, which stand in its text so that `import` finds them
  */
-export function launcherText(name, { parts = [], signals = false, ownAuthorities = false, calls, keeps = false, exports = [] } = {}) {
-  return `${exports.length > 0 ? "" : firstLines(ownAuthorities ? "--use-openssl-ca " : "")}"use strict";
+export function launcherText(name, { parts = [], signals = false, ownAuthorities = false, server = false, calls, keeps = false, exports = [] } = {}) {
+  return `${exports.length > 0 ? "" : firstLines(ownAuthorities ? "--use-openssl-ca " : "", server ? ONE_ARENA : "")}"use strict";
 ${signals ? NOTING : ""}const { readFileSync, statSync } = require("node:fs");
 const { dirname, join } = require("node:path");
 const { Script } = require("node:vm");

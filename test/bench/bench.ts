@@ -15,8 +15,9 @@ import { hasChromium, windowFigures } from "./window.ts";
 
 // the program as it is built: with the flags and the code cache that it has in use, which a bundle made for a test has not
 process.env.OUR_ETCD ??= fileURLToPath(new URL("../../dist/bin/etcd", import.meta.url));
-// its first line unsets this for the programs, which the harness starts with node itself
+// what its first lines do: the harness starts it with node itself. Real etcd heeds neither
 delete process.env.NODE_EXTRA_CA_CERTS;
+process.env.MALLOC_ARENA_MAX = "1";
 
 const { values } = parseArgs({
   options: {

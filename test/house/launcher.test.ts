@@ -2,14 +2,14 @@
 import { spawnSync } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { crc32 } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
 interface Launchers {
   readonly CACHE_HEAD_BYTES: number;
-  launcherText(name: string, options?: { flags?: string; parts?: readonly string[]; signals?: boolean; keeps?: boolean }): string;
+  launcherText(name: string, options?: { server?: boolean; parts?: readonly string[]; signals?: boolean; keeps?: boolean }): string;
 }
 interface Bundles {
   bundleScript(
@@ -44,7 +44,7 @@ function run(program = join(folder, "bin", "p"), options: { args?: string[]; nod
 }
 
 /** Writes the program, and a cache of it. */
-function make(source: string, options: { flags?: string; parts?: readonly string[] } = {}): void {
+function make(source: string, options: { server?: boolean; parts?: readonly string[] } = {}): void {
   write("lib/p.js", source);
   write("bin/p", launcherText("p", { ...options, keeps: true }));
   run();
@@ -171,6 +171,12 @@ describe("a program", () => {
     expect(run(link, { args: ["a", "b"], cwd: tmpdir() })).toBe("one a b");
     expect(run("../bin/p", { cwd: join(folder, "lib") })).toBe("one ");
     expect(readFileSync(cache()).equals(before)).toBe(true);
+  });
+
+  test.skipIf(process.platform === "win32")("that is a server has one arena of the C library, as in a lab", () => {
+    make(script("process.stdout.write(String(process.env.MALLOC_ARENA_MAX))"), { server: true });
+    const env = { PATH: dirname(process.execPath) };
+    expect(spawnSync(join(folder, "bin", "p"), { encoding: "utf8", env }).stdout).toBe("1");
   });
 
   test("does not keep a signal from a program that is still being loaded", () => {
