@@ -183,16 +183,23 @@ export class Cluster {
       return this.wrote(plural, await unless(["AlreadyExists", "NotFound"], this.door.create(group, plural, object, manager)));
     } catch (error) {
       const { ownerReferences: [owner] = [], namespace = "" } = object["metadata"] as KubeObject["metadata"];
-      if (!(error instanceof ApiError) || (error.reason !== "Forbidden" && (owner === undefined || !isRefusal(error)))) throw error;
+      const isHeard = owner !== undefined || onRefusal !== undefined;
+      if (!(error instanceof ApiError) || (error.reason !== "Forbidden" && !(isHeard && isRefusal(error)))) throw error;
       onRefusal?.(error.message);
-      const now = this.clock.monotonic();
-      for (const [uid, at] of this.refused) if (now - at > REFUSAL_MS) this.refused.delete(uid);
-      if (owner === undefined || this.refused.has(owner.uid)) return undefined;
-      this.refused.set(owner.uid, now);
+      if (owner === undefined) return undefined;
       const about = { apiVersion: owner.apiVersion, kind: owner.kind, metadata: { name: owner.name, uid: owner.uid, namespace } };
-      await this.tell(about, "Warning", "FailedCreate", `Error creating: ${error.message}`, manager);
+      await this.tellRefusal(about, `Error creating: ${error.message}`, manager);
       return undefined;
     }
+  }
+
+  /** Now and then, as long as it lasts. */
+  async tellRefusal(about: KubeObject, message: string, component: string): Promise<void> {
+    const now = this.clock.monotonic();
+    for (const [uid, at] of this.refused) if (now - at > REFUSAL_MS) this.refused.delete(uid);
+    if (this.refused.has(about.metadata.uid!)) return;
+    this.refused.set(about.metadata.uid!, now);
+    await this.tell(about, "Warning", "FailedCreate", message, component);
   }
 
   async change(group: string, plural: string, object: KubeObject, subresource: string, manager: string, make: Modify): Promise<KubeObject | undefined> {

@@ -17,6 +17,7 @@ const HASH = "controller-revision-hash";
 export type Step = { readonly create: string } | { readonly remove: KubeObject };
 
 const ordinal = ({ metadata }: KubeObject): number => Number(/\d+$/.exec(metadata.name!)?.[0]);
+const claimName = (template: unknown, pod: string): string => `${textAt(template, "metadata.name")}-${pod}`;
 
 /** What to do now; what is left comes when the pods have followed. Pure. */
 export function nextSteps(set: KubeObject, pods: readonly KubeObject[], now: number): Step[] {
@@ -70,8 +71,11 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
     if ("remove" in step) {
       await cluster.remove("", "pods", step.remove, NAME);
       await told("Delete", step.remove.metadata.name!);
-    } else if ((await cluster.create("", "pods", await podNamed(cluster, versionFor(cluster, set, step.create), step.create), NAME)) !== undefined)
-      await told("Create", step.create);
+      continue;
+    }
+    const version = versionFor(cluster, set, step.create);
+    if (!(await makeClaims(cluster, version, step.create))) break;
+    if ((await cluster.create("", "pods", podNamed(version, step.create), NAME)) !== undefined) await told("Create", step.create);
   }
   await tellStatus(cluster, set, pods.filter(isActive), now);
   return msUntilNext(set, pods, now);
@@ -89,7 +93,7 @@ async function tieClaims(cluster: Cluster, set: KubeObject, pod: KubeObject): Pr
       return others.some(({ controller }) => controller === true) ? others : [...others, ...wanted];
     });
   for (const template of listAt(set, "spec.volumeClaimTemplates")) {
-    const found = cluster.get("persistentvolumeclaims", set.metadata.namespace!, `${textAt(template, "metadata.name")}-${pod.metadata.name!}`);
+    const found = cluster.get("persistentvolumeclaims", set.metadata.namespace!, claimName(template, pod.metadata.name!));
     if (found !== undefined && !sameJson(tied(found), found)) await cluster.change("", "persistentvolumeclaims", found, "", NAME, tied);
   }
 }
@@ -101,30 +105,34 @@ function versionFor(cluster: Cluster, set: KubeObject, name: string): KubeObject
   return setAt(cluster, set, textAt(set, "status.currentRevision"));
 }
 
-/** A pod of that name with its claims, which are made where they are missing and stay when it goes. */
-async function podNamed(cluster: Cluster, set: KubeObject, name: string): Promise<JsonMap> {
-  const claims = listAt(set, "spec.volumeClaimTemplates").filter(isMap);
-  const volumes = claims.map((template) => ({
-    name: textAt(template, "metadata.name"),
-    persistentVolumeClaim: { claimName: `${textAt(template, "metadata.name")}-${name}` },
-  }));
-  for (const [index, template] of claims.entries()) {
-    const { claimName } = volumes[index]!.persistentVolumeClaim;
+/** The claims of the pod of that name, where they are missing: they stay when it goes. @returns false where one is refused */
+async function makeClaims(cluster: Cluster, set: KubeObject, pod: string): Promise<boolean> {
+  for (const template of listAt(set, "spec.volumeClaimTemplates").filter(isMap)) {
+    const name = claimName(template, pod);
+    if (cluster.get("persistentvolumeclaims", set.metadata.namespace!, name) !== undefined) continue;
     const metadata = {
       ...(template["metadata"] as JsonMap),
-      name: claimName,
+      name,
       namespace: set.metadata.namespace!,
       labels: { ...(at(template, "metadata.labels") as JsonMap | undefined), ...(at(set, "spec.selector.matchLabels") as JsonMap | undefined) },
     };
-    const made = await cluster.create(
-      "",
-      "persistentvolumeclaims",
-      { apiVersion: "v1", kind: "PersistentVolumeClaim", metadata, spec: template["spec"] },
-      NAME,
-    );
-    if (made !== undefined)
-      await cluster.tell(set, "Normal", "SuccessfulCreate", `create Claim ${claimName} Pod ${name} in StatefulSet ${set.metadata.name!} success`, NAME);
+    const wanted = { apiVersion: "v1", kind: "PersistentVolumeClaim", metadata, spec: template["spec"] };
+    let refusal: string | undefined;
+    const made = await cluster.create("", "persistentvolumeclaims", wanted, NAME, (message) => (refusal = message));
+    const whose = `Pod ${pod} in StatefulSet ${set.metadata.name!}`;
+    if (made !== undefined) await cluster.tell(set, "Normal", "SuccessfulCreate", `create Claim ${name} ${whose} success`, NAME);
+    if (refusal === undefined) continue;
+    await cluster.tellRefusal(set, `create Claim ${name} for ${whose} failed error: ${refusal}`, NAME);
+    return false;
   }
+  return true;
+}
+
+function podNamed(set: KubeObject, name: string): JsonMap {
+  const volumes = listAt(set, "spec.volumeClaimTemplates").map((template) => ({
+    name: textAt(template, "metadata.name"),
+    persistentVolumeClaim: { claimName: claimName(template, name) },
+  }));
   const others = listAt(set, "spec.template.spec.volumes").filter((one) => !volumes.some((volume) => isMap(one) && one["name"] === volume.name));
   const labels = { "apps.kubernetes.io/pod-index": /\d+$/.exec(name)![0], [HASH]: revisionName(set), "statefulset.kubernetes.io/pod-name": name };
   const pod = podFrom(set, {
