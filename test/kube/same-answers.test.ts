@@ -13,12 +13,13 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { type Answer, BothApiServers } from "./both-servers.ts";
 import { ADMISSION, ADMISSION_GROUND, ADMISSION_READY } from "./questions/admission.ts";
+import { CHANGES, CHANGES_GROUND } from "./questions/changes.ts";
 import { EVICTIONS } from "./questions/evictions.ts";
 import { handling, making, WATCHES, withStatus } from "./questions/objects.ts";
-import { homeOf, type Manifest, type Question } from "./questions/question.ts";
+import { homeOf, type Manifest, MERGE, type Question } from "./questions/question.ts";
 import { REFUSALS } from "./questions/refusals.ts";
 import { RULES, SHARING } from "./questions/rules.ts";
-import { slipsOf, TAKEN_DIFFERENTLY } from "./questions/slips.ts";
+import { CHANGED_DIFFERENTLY, patchBetween, slipsOf, TAKEN_DIFFERENTLY } from "./questions/slips.ts";
 
 const program = process.env["PEER_KUBE_APISERVER"];
 const SLIP_STEP = process.env["SLIPS"] === "all" ? 1 : 10;
@@ -48,7 +49,7 @@ const ORDERED: Readonly<Record<string, (value: unknown) => string>> = {
 function plain(value: unknown, field = ""): unknown {
   if (typeof value === "string")
     return field === "resourceVersion" && value !== "" ? "REVISION" : CHANCE.reduce((text, [chance, name]) => text.replace(chance, name), value);
-  if (field === "nodePort") return "PORT";
+  if (/nodePort$/i.test(field)) return "PORT";
   if (Array.isArray(value)) {
     const all = value.map((one) => plain(one));
     const order = ORDERED[field];
@@ -108,10 +109,23 @@ describe.skipIf(program === undefined)(
       return found;
     }
 
+    /** As dry runs, once the object is there: only whether they are taken. */
+    async function slipsChangedDifferently({ status: _, ...object }: Manifest): Promise<string[]> {
+      const found: string[] = [];
+      const path = `${homeOf(object)}/${object.metadata.name}?dryRun=All`;
+      for (const { what, object: after } of slipsOf(object)) {
+        if (slips++ % SLIP_STEP !== 0 || [...TAKEN_DIFFERENTLY, ...CHANGED_DIFFERENTLY].some(([known]) => known.test(what))) continue;
+        const [own, ours] = await servers.both({ method: "PATCH", path, type: MERGE, body: patchBetween(object, after) });
+        if (own.status !== ours.status) found.push(`changed: ${what}: ${verdict(own)} | ${verdict(ours)}`);
+      }
+      return found;
+    }
+
     it("objects are refused alike with a slip, and made alike without", async () => {
       for (const object of objects) {
         expect.soft(await slipsTakenDifferently(object)).toEqual([]);
         expect(await differences([making(object)])).toEqual([]);
+        expect.soft(await slipsChangedDifferently(object)).toEqual([]);
         // two refusals would be alike too
         const path = `${homeOf(object)}/${object.metadata.name}`;
         expect((await servers.both({ method: "GET", path })).map(({ status }) => `${status} ${path}`)).toEqual([`200 ${path}`, `200 ${path}`]);
@@ -152,6 +166,19 @@ describe.skipIf(program === undefined)(
       expect(await differences(ADMISSION)).toEqual([]);
     });
 
+    it("ports and addresses are given out alike, and what is fixed stays so", async () => {
+      expect.soft(await differences(CHANGES_GROUND)).toEqual([]);
+      expect(await differences(CHANGES)).toEqual([]);
+    });
+
+    it("a finalizer without a path is taken by the same kinds", async () => {
+      for (const object of objects) {
+        const body = { ...object, metadata: { ...object.metadata, finalizers: ["resources-finalizer.example.com"] } };
+        const [own, ours] = (await servers.both({ method: "POST", path: `${homeOf(object)}?dryRun=All`, body })).map(verdict);
+        expect.soft(`${object.kind} ${ours}`).toBe(`${object.kind} ${own}`);
+      }
+    });
+
     it("rules are the same, and what follows from a change", async () => {
       expect(await differences(RULES)).toEqual([]);
     });
@@ -168,6 +195,7 @@ describe.skipIf(program === undefined)(
         expect.soft(await slipsTakenDifferently(object)).toEqual([]);
         // ours does not warn of fields that are deprecated or have no effect
         expect.soft(await differences(withStatus(object), /^\.warnings/)).toEqual([]);
+        expect.soft(await slipsChangedDifferently(object)).toEqual([]);
       }
     });
   },

@@ -11,7 +11,7 @@ import { type NodeFacts, nodeStatus } from "./node-status.ts";
 import { type PodStatuses, timeText } from "./pod-status.ts";
 import type { PodEvent, PodWorker } from "./pod-worker.ts";
 import type { KubeletSettings } from "./settings.ts";
-import type { KubeObject } from "../../kubernetes/schema/index.ts";
+import { type KubeObject, MIRROR } from "../../kubernetes/schema/index.ts";
 
 type Json = Record<string, unknown>;
 interface Found {
@@ -34,7 +34,6 @@ const FIRST_RETRY_MS = 500;
 const RETRY_MS = 2000;
 const LEASE_S = 40;
 const EVENTS_WAITING_MAX = 50;
-const MIRROR = "kubernetes.io/config.mirror";
 
 export interface MirrorOptions extends NodeFacts, Pick<KubeletSettings, "labels" | "taints"> {
   readonly client: KubeClient;

@@ -33,9 +33,9 @@ function ifThere(object: Json, name: string, values: Json): void {
   if (isObject(value)) set(value, values);
 }
 
-/** `registry:5000/app:1.2@sha256:...`: the tag, "latest" where there is none */
+/** `registry:5000/app:1.2@sha256:...`: the tag, "latest" where there is none; "" of a digest, and of what names no image, as `$IMAGE` */
 function tagOf(image: string): string {
-  if (image.includes("@")) return "digest";
+  if (!/^[\w.:/-]+$/.test(image)) return "";
   const last = image.slice(image.lastIndexOf("/") + 1);
   return last.includes(":") ? last.slice(last.indexOf(":") + 1) : "latest";
 }
@@ -88,7 +88,8 @@ function templateLabels(spec: Json): Json | undefined {
 function labelsFromTemplate(object: Json, spec: Json): void {
   const labels = templateLabels(spec);
   const own = inner(object, "metadata");
-  if (labels !== undefined && own["labels"] === undefined) own["labels"] = { ...labels };
+  // the very same, as in Go: the labels that a new job's template is given later become the job's too
+  if (labels !== undefined && own["labels"] === undefined) own["labels"] = labels;
 }
 
 function volume(object: Json): void {
@@ -102,6 +103,9 @@ function volume(object: Json): void {
   }
 }
 
+const iscsi = (source: Json): void => set(source, { iscsiInterface: "default" });
+const rbd = (source: Json): void => set(source, { pool: "rbd", user: "admin", keyring: "/etc/ceph/keyring" });
+
 function serviceSpec(object: Json): void {
   set(object, { type: "ClusterIP", sessionAffinity: "None" });
   const { type } = object;
@@ -111,7 +115,9 @@ function serviceSpec(object: Json): void {
     set(port, { protocol: "TCP", targetPort: port["port"] });
   }
   if (type !== "ExternalName") set(object, { internalTrafficPolicy: "Cluster" });
-  if (type === "NodePort" || type === "LoadBalancer") set(object, { externalTrafficPolicy: "Cluster" });
+  const { externalIPs } = object;
+  if (type === "NodePort" || type === "LoadBalancer" || (type === "ClusterIP" && Array.isArray(externalIPs) && externalIPs.length > 0))
+    set(object, { externalTrafficPolicy: "Cluster" });
   if (type === "LoadBalancer") set(object, { allocateLoadBalancerNodePorts: true });
   if (object["sessionAffinity"] === "ClientIP") set(inner(inner(object, "sessionAffinityConfig"), "clientIP"), { timeoutSeconds: 10800 });
 }
@@ -161,6 +167,11 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   "core.PersistentVolumeClaimSpec": (claim) => set(claim, { volumeMode: "Filesystem" }),
   "core.PersistentVolumeClaim": (claim) => set(inner(claim, "status"), { phase: "Pending" }),
   "core.PersistentVolumeSpec": (spec) => set(spec, { persistentVolumeReclaimPolicy: "Retain", volumeMode: "Filesystem" }),
+  "core.AzureDiskVolumeSource": (source) => set(source, { cachingMode: "ReadWrite", fsType: "ext4", kind: "Shared", readOnly: false }),
+  "core.ISCSIVolumeSource": iscsi,
+  "core.ISCSIPersistentVolumeSource": iscsi,
+  "core.RBDVolumeSource": rbd,
+  "core.RBDPersistentVolumeSource": rbd,
   "core.HostPathVolumeSource": (source) => set(source, { type: "" }),
   "core.PersistentVolume": (object) => set(inner(object, "status"), { phase: "Pending" }),
   "apps.Deployment": (deployment) => {
@@ -236,6 +247,7 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   "admissionregistration.ValidatingWebhook": (hook) => set(hook, WEBHOOK),
   "admissionregistration.RuleWithOperations": (rule) => set(rule, { scope: "*" }),
   "admissionregistration.ServiceReference": (service) => set(service, { port: 443 }),
+  "apiextensions.ServiceReference": (service) => set(service, { port: 443 }),
   "apiregistration.ServiceReference": (service) => set(service, { port: 443 }),
   "rbac.RoleBinding": roleRef,
   "rbac.ClusterRoleBinding": roleRef,

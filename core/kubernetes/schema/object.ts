@@ -154,3 +154,11 @@ export class PatchError extends Error {
     super(message);
   }
 }
+
+/** The annotation of a pod that shows what a kubelet runs by itself, from a file of its host. */
+export const MIRROR = "kubernetes.io/config.mirror";
+
+/** By which a job knows its pods. */
+export function jobLabels(name: string, uid: string): Record<string, string> {
+  return { "controller-uid": uid, "job-name": name, "batch.kubernetes.io/controller-uid": uid, "batch.kubernetes.io/job-name": name };
+}

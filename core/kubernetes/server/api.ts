@@ -6,6 +6,7 @@ import type { Clock } from "../../ground/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { type AdmissionWays, StandardAdmission, USUAL_PLUGINS } from "./admission/index.ts";
 import type { ClusterIps } from "./cluster-ips.ts";
+import { NodePorts } from "./node-ports.ts";
 import type { TransformerFor } from "./encryption-config.ts";
 import type { KeyValueStore } from "./key-value-store.ts";
 import type { Kinds } from "./kinds.ts";
@@ -32,6 +33,7 @@ export interface ApiOptions {
   /** --watch-cache */
   readonly watchCache: boolean;
   readonly ips: ClusterIps;
+  readonly nodePorts?: NodePorts;
   readonly clock: Clock;
   /** from 0 up to 1 */
   readonly draw: () => number;
@@ -90,6 +92,7 @@ export class Api {
       newUid,
       pause: (ms) => new Promise((resolve) => void clock.after(ms, resolve)),
       ips: options.ips,
+      nodePorts: options.nodePorts ?? new NodePorts(),
       draw,
       newSuffix,
     });

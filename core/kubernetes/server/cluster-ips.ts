@@ -1,6 +1,4 @@
-/** Addresses of services: a free one of --service-cluster-ip-range, and node ports (kubernetes pkg/registry/core/service). IPv4. */
-
-const NODE_PORTS = { first: 30000, last: 32767 };
+/** Addresses of services: a free one of --service-cluster-ip-range (kubernetes pkg/registry/core/service). IPv4. */
 
 export class ClusterIps {
   private readonly base: number;
@@ -44,15 +42,4 @@ export class ClusterIps {
     const value = this.base + offset;
     return [24, 16, 8, 0].map((shift) => Math.floor(value / 2 ** shift) % 256).join(".");
   }
-}
-
-/** @returns undefined where all are taken */
-export function freeNodePort(taken: ReadonlySet<number>, draw: () => number): number | undefined {
-  const count = NODE_PORTS.last - NODE_PORTS.first + 1;
-  const start = Math.floor(draw() * count);
-  for (let step = 0; step < count; step++) {
-    const port = NODE_PORTS.first + ((start + step) % count);
-    if (!taken.has(port)) return port;
-  }
-  return undefined;
 }

@@ -2,7 +2,7 @@
  * What the API server itself writes into an object of a certain kind before it is stored (kubernetes pkg/registry/*, strategy.go, and
  * the admission plugins ServiceAccount and DefaultTolerationSeconds). Pure: what needs other objects is in admission/.
  */
-import type { KubeObject } from "../schema/index.ts";
+import { jobLabels, type KubeObject, MIRROR } from "../schema/index.ts";
 import { labelJob, nameClaims } from "./filled-forms.ts";
 import { isMap, type JsonMap, listAt, sameJson, textAt } from "./kube-object.ts";
 import { type ServedType, typeName } from "./served-type.ts";
@@ -41,23 +41,29 @@ export function qosClass(pod: KubeObject): string {
 
 /** Shows what a kubelet runs by itself, from a file of its host. */
 export function isMirror({ metadata }: KubeObject): boolean {
-  return metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
+  return metadata.annotations?.[MIRROR] !== undefined;
+}
+
+function tolerateSilence(pod: KubeObject): void {
+  const spec = part(pod, "spec");
+  const tolerations = listAt(spec, "tolerations").filter(isMap);
+  for (const key of ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]) {
+    // without a key or an effect, a toleration is one for all
+    if (!tolerations.some((one) => [key, ""].includes(textAt(one, "key")) && ["NoExecute", ""].includes(textAt(one, "effect"))))
+      tolerations.push({ key, operator: "Exists", effect: "NoExecute", tolerationSeconds: EVICTED_AFTER_S });
+  }
+  spec["tolerations"] = tolerations;
 }
 
 const pods: Strategy = {
+  update: tolerateSilence,
   create(pod) {
     const spec = part(pod, "spec");
     if (!isMirror(pod)) {
       spec["serviceAccountName"] ??= "default";
       spec["serviceAccount"] = spec["serviceAccountName"];
     }
-    const tolerations = listAt(spec, "tolerations").filter(isMap);
-    for (const key of ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]) {
-      // without a key or an effect, a toleration is one for all
-      if (!tolerations.some((one) => [key, ""].includes(textAt(one, "key")) && ["NoExecute", ""].includes(textAt(one, "effect"))))
-        tolerations.push({ key, operator: "Exists", effect: "NoExecute", tolerationSeconds: EVICTED_AFTER_S });
-    }
-    spec["tolerations"] = tolerations;
+    tolerateSilence(pod);
     if (Number(spec["terminationGracePeriodSeconds"]) < 0) spec["terminationGracePeriodSeconds"] = 1;
     pod["status"] = { phase: "Pending", qosClass: qosClass(pod) };
   },
@@ -105,24 +111,18 @@ const services: Strategy = {
   },
 };
 
+/** Objects may lie in etcd in each version that was ever the one for storage. */
+function storedVersions(crd: KubeObject): unknown[] {
+  const now = listAt(crd, "spec.versions").filter((one) => isMap(one) && one["storage"] === true);
+  return [...new Set([...listAt(crd, "status.storedVersions"), ...now.map((one) => textAt(one, "name"))])];
+}
+
 const definitions: Strategy = {
   create(crd) {
-    const names = part(part(crd, "spec"), "names");
-    names["singular"] ??= textAt(names, "kind").toLowerCase();
-    names["listKind"] ??= `${textAt(names, "kind")}List`;
-    part(part(crd, "spec"), "conversion")["strategy"] ??= "None";
-    crd["status"] = {
-      conditions: null,
-      acceptedNames: { plural: "", kind: "" },
-      storedVersions: listAt(crd, "spec.versions")
-        .filter((one) => isMap(one) && one["storage"] === true)
-        .map((one) => textAt(one, "name")),
-    };
+    crd["status"] = { conditions: null, acceptedNames: { plural: "", kind: "" }, storedVersions: storedVersions(crd) };
   },
   update(crd) {
-    const names = part(part(crd, "spec"), "names");
-    names["singular"] ??= textAt(names, "kind").toLowerCase();
-    names["listKind"] ??= `${textAt(names, "kind")}List`;
+    crd["status"] = { ...part(crd, "status"), storedVersions: storedVersions(crd) };
   },
 };
 
@@ -154,7 +154,6 @@ const daemonsets: Strategy = {
   },
 };
 
-const JOB = "batch.kubernetes.io/job-name";
 const JOB_UID = "batch.kubernetes.io/controller-uid";
 
 /** A job finds its pods by its own uid, unless somebody says that he knows better (pkg/registry/batch/job, generateSelector). */
@@ -164,8 +163,9 @@ const jobs: Strategy = {
     if (spec["manualSelector"] === true) return;
     const [uid, name] = [job.metadata.uid!, job.metadata.name!];
     const labels = part(part(part(spec, "template"), "metadata"), "labels");
-    Object.assign(labels, { "controller-uid": uid, "job-name": name, [JOB_UID]: uid, [JOB]: name });
-    part(part(spec, "selector"), "matchLabels")[JOB_UID] = uid;
+    // those of another job stay, and are refused: so it goes with a job that is made again from what `get -o yaml` printed
+    for (const [label, value] of Object.entries(jobLabels(name, uid))) labels[label] ??= value;
+    part(part(spec, "selector"), "matchLabels")[JOB_UID] ??= uid;
     labelJob(job);
   },
 };
@@ -173,6 +173,13 @@ const jobs: Strategy = {
 /** Neither goes while it is used (admission plugin StorageObjectInUseProtection). */
 function protect(object: KubeObject, finalizer: string): void {
   object.metadata.finalizers = [...new Set([...(object.metadata.finalizers ?? []), finalizer])];
+}
+
+/** An older field and a newer one say the same. */
+function nameSourceTwice(claim: KubeObject): void {
+  const spec = part(claim, "spec");
+  const source = spec["dataSource"] ?? spec["dataSourceRef"];
+  if (source !== undefined && textAt(source, "namespace") === "") for (const field of ["dataSource", "dataSourceRef"]) spec[field] ??= structuredClone(source);
 }
 
 const STRATEGIES: Readonly<Record<string, Strategy>> = {
@@ -188,13 +195,10 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
     },
   },
   persistentvolumeclaims: {
+    update: nameSourceTwice,
     create(claim) {
       claim["status"] = { phase: "Pending" };
-      // an older field and a newer one say the same
-      const spec = part(claim, "spec");
-      const source = spec["dataSource"] ?? spec["dataSourceRef"];
-      if (source !== undefined && textAt(source, "namespace") === "")
-        for (const field of ["dataSource", "dataSourceRef"]) spec[field] ??= structuredClone(source);
+      nameSourceTwice(claim);
       protect(claim, "kubernetes.io/pvc-protection");
     },
   },

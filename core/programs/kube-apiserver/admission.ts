@@ -16,7 +16,7 @@ const FIXED = "DefaultStorageClass DefaultTolerationSeconds NamespaceLifecycle N
 const IDLE = (
   "AlwaysAdmit CertificateApproval CertificateSigning ClusterTrustBundleAttest DefaultIngressClass DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration " +
   "ImagePolicyWebhook LimitPodHardAntiAffinityTopology MutatingAdmissionPolicy NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement " +
-  "PersistentVolumeClaimResize PodNodeSelector PodTolerationRestriction ValidatingAdmissionPolicy"
+  "PodNodeSelector PodTolerationRestriction ValidatingAdmissionPolicy"
 ).split(" ");
 
 /** @throws FlagError */

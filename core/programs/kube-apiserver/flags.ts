@@ -2,6 +2,7 @@
  * kube-apiserver's flags, as many as teach something about etcd or appear in kubeadm's manifest, with Kubernetes' names and defaults.
  * Those that do nothing here are taken and named in the log, what Kubernetes has not is refused. Our own begin with `quorum-lab-`.
  */
+import { USUAL_NODE_PORTS } from "../../kubernetes/server/node-ports.ts";
 
 /** The command line is no good; the message is pflag's where pflag has one. */
 export class FlagError extends Error {
@@ -63,6 +64,7 @@ const FLAGS = {
   "anonymous-auth": flag("boolean", "true", "Enables anonymous requests to the secure port of the API server."),
   "authorization-mode": flag("text", "AlwaysAllow", "Ordered list of plug-ins to do authorization on secure port: AlwaysAllow, RBAC, Node."),
   "service-cluster-ip-range": flag("text", "10.0.0.0/24", "A CIDR notation IP range from which to assign service cluster IPs."),
+  "service-node-port-range": flag("text", USUAL_NODE_PORTS, "A port range to reserve for services with NodePort visibility."),
   v: flag("number", "0", "number for the log level verbosity; 3 and more logs each request"),
   "quorum-lab-controllers": flag(
     "boolean",
@@ -147,7 +149,7 @@ const IDLE: Readonly<Record<string, Flag>> = {
       "feature-gates goaway-chance kubernetes-service-node-port logging-format oidc-ca-file oidc-client-id oidc-groups-claim " +
       "oidc-groups-prefix oidc-issuer-url oidc-required-claim oidc-signing-algs oidc-username-claim oidc-username-prefix " +
       "peer-advertise-ip peer-advertise-port peer-ca-file proxy-client-cert-file proxy-client-key-file " +
-      "requestheader-uid-headers runtime-config service-account-jwks-uri service-node-port-range " +
+      "requestheader-uid-headers runtime-config service-account-jwks-uri " +
       "show-hidden-metrics-for-version strict-transport-security-directives tls-cipher-suites tls-min-version tls-sni-cert-key " +
       "tracing-config-file vmodule watch-cache-sizes",
   ),

@@ -77,6 +77,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     eventTtl: settings.eventTtlS,
     watchCache: settings.watchCache,
     ips: settings.ips,
+    nodePorts: settings.nodePorts,
     clock,
     draw,
     newUid: randomUUID,

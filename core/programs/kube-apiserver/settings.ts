@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname } from "node:path";
 import { ClusterIps } from "../../kubernetes/server/cluster-ips.ts";
+import { NodePorts } from "../../kubernetes/server/node-ports.ts";
 import { noEncryption, parseEncryptionConfig, type TransformerFor } from "../../kubernetes/server/encryption-config.ts";
 import { type AuditPolicy, auditPolicy, AuditPolicyError } from "../../kubernetes/server/audit.ts";
 import type { FrontProxy } from "../../kubernetes/server/authentication.ts";
@@ -52,6 +53,7 @@ export interface Settings {
   /** --authorization-mode, in order */
   readonly modes: readonly string[];
   readonly ips: ClusterIps;
+  readonly nodePorts: NodePorts;
   readonly eventTtlS: number;
   readonly encryption: TransformerFor;
   readonly watchCache: boolean;
@@ -76,12 +78,7 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
   if (flags["token-auth-file"] !== "" && isTrue(flags["anonymous-auth"]) && flags["authorization-mode"] === "")
     throw new FlagError("--authorization-mode must be specified");
   const advertise = flags["advertise-address"] !== "" ? flags["advertise-address"] : flags["bind-address"] === "0.0.0.0" ? "127.0.0.1" : flags["bind-address"];
-  let ips: ClusterIps;
-  try {
-    ips = new ClusterIps(flags["service-cluster-ip-range"]);
-  } catch (error) {
-    throw new FlagError(`--service-cluster-ip-range: ${(error as Error).message}`, { cause: error });
-  }
+  const ips = rangeOf(flags, "service-cluster-ip-range", ClusterIps);
   const plugins = pluginsOf(flags);
   const clientCa = read(real("client-ca-file"));
   const frontProxyCa = read(real("requestheader-client-ca-file"));
@@ -137,6 +134,7 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
     anonymous: isTrue(flags["anonymous-auth"]),
     modes,
     ips,
+    nodePorts: rangeOf(flags, "service-node-port-range", NodePorts),
     eventTtlS: Math.floor(duration(flags, "event-ttl") / 1000),
     encryption: encryption === "" ? noEncryption : parseEncryptionConfig(readTlsFile(encryption).toString("utf8")),
     watchCache: isTrue(flags["watch-cache"]),
@@ -257,4 +255,13 @@ function serving(
     writeFileSync(keyFile, own.pem, { mode: 0o600 });
   }
   return { cert: readFileSync(certFile), key: readFileSync(keyFile) };
+}
+
+/** @throws FlagError */
+function rangeOf<Range>(flags: FlagValues, name: FlagName, Kind: new (range: string) => Range): Range {
+  try {
+    return new Kind(flags[name]);
+  } catch (error) {
+    throw new FlagError(`--${name}: ${(error as Error).message}`, { cause: error });
+  }
 }

@@ -1,4 +1,5 @@
 /** What comes of a manifest when one of its fields is forgotten, left empty, given twice or mistyped. */
+import { isMap, sameJson } from "../../../core/kubernetes/server/kube-object.ts";
 import type { Manifest } from "./question.ts";
 
 export interface Slip {
@@ -16,6 +17,12 @@ export const TAKEN_DIFFERENTLY: readonly (readonly [what: RegExp, why: string])[
   [/^LimitRange (metadata\.name|spec\.limits\[0\]\.min\.cpu = 1)/, "ours asks for a name, and does not compare a ratio with its bounds"],
   [/^Service spec\.ports = \[\{/, "ours gives out ports of nodes before it looks at the rules"],
   [/^StorageClass allowedTopologies\[0\](\.matchLabelExpressions)? (left out|= (null|\{\}|\[\])$)/, "Kubernetes calls an empty term a duplicate"],
+];
+
+/** Further ones, where they are changes of an object that is there. */
+export const CHANGED_DIFFERENTLY: typeof TAKEN_DIFFERENTLY = [
+  [/^(Event|CSINode) /, "ours lets all fields of these change: only programs write them"],
+  [/^CustomResourceDefinition .*properties\.\w+ = null/, "a merge patch leaves a null in a list, and ours takes that for a field without a type"],
 ];
 
 const LEFT_OUT = undefined;
@@ -48,4 +55,11 @@ export function slipsOf(object: Manifest): Slip[] {
       what: `${object.kind} ${path.slice(1)} ${to === LEFT_OUT ? "left out" : `= ${JSON.stringify(to).slice(0, 40)}`}`,
       object: whole as Manifest,
     }));
+}
+
+/** The merge patch that makes one of the other. */
+export function patchBetween(before: unknown, after: unknown): unknown {
+  if (!isMap(before) || !isMap(after)) return after ?? null;
+  const names = Object.keys({ ...before, ...after }).filter((name) => !sameJson(before[name], after[name]));
+  return Object.fromEntries(names.map((name) => [name, patchBetween(before[name], after[name])]));
 }

@@ -2,8 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { FieldError } from "../object.ts";
 import { isObject } from "../read.ts";
-
-type Json = Record<string, unknown>;
+import type { Json } from "./findings.ts";
 
 function typeOf(value: unknown): string {
   if (value === null) return "null";

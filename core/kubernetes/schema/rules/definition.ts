@@ -68,4 +68,6 @@ export function definition(findings: Findings, object: KubeObject): void {
   if (versions.filter(({ storage }) => storage === true).length !== 1)
     findings.invalid("spec.versions", versions, "must have exactly one version marked as storage version");
   for (const index of versions.keys()) version(findings, versions, index);
+  for (const [index, stored] of texts(part(object, "status")["storedVersions"]).entries())
+    if (!versions.some(({ name }) => (name ?? "") === stored)) findings.invalid(`status.storedVersions[${index}]`, stored, "must appear in spec.versions");
 }

@@ -35,7 +35,7 @@ const RULES: Readonly<Record<string, (findings: Findings, object: KubeObject) =>
   ReplicationController: replicationController,
   DaemonSet: workload,
   StatefulSet: workload,
-  Job: (findings, object) => job(findings, "spec", part(object, "spec")),
+  Job: job,
   CronJob: cronJob,
   HorizontalPodAutoscaler: autoscaler,
   Service: service,

@@ -2,10 +2,12 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubeObject } from "../object.ts";
 import { groupOf } from "../table/registry.ts";
-import { type Findings, part, QUALIFIED_NAME, qualified, validateLabels } from "./findings.ts";
+import { type Findings, part, qualified, validateLabels } from "./findings.ts";
 import { strings } from "./printed.ts";
 
 const FINALIZERS = ["kubernetes", "orphan", "foregroundDeletion"];
+/** The groups whose finalizers are those, or have a domain and a path. Others take any name, as `resources-finalizer.argocd.argoproj.io` is. */
+const STRICT_GROUPS = /^(|apps|batch|autoscaling|(certificates|discovery|events|networking|node|rbac\.authorization|scheduling|storage)\.k8s\.io)$/;
 const FIXED = ["name", "namespace", "uid", "creationTimestamp", "deletionTimestamp"] as const;
 
 function nameIs(findings: Findings, object: KubeObject, name: string): void {
@@ -44,10 +46,11 @@ export function validateMetadata(findings: Findings, object: KubeObject, namespa
   }
   if (ownerReferences.filter((owner) => owner.controller === true).length > 1)
     findings.invalid("metadata.ownerReferences", ownerReferences, "Only one reference can have Controller set to true");
+  for (const finalizer of finalizers) qualified(findings, "metadata.finalizers", finalizer);
+  if (!STRICT_GROUPS.test(groupOf(object.apiVersion).group) || (object.kind === "Event" && object.apiVersion === "v1")) return;
   for (const [index, finalizer] of finalizers.entries()) {
-    const field = `metadata.finalizers[${index}]`;
-    if (finalizer.includes("/") || !QUALIFIED_NAME.test(finalizer)) qualified(findings, field, finalizer);
-    else if (!FINALIZERS.includes(finalizer)) findings.invalid(field, finalizer, "name is neither a standard finalizer name nor is it fully qualified");
+    if (!finalizer.includes("/") && !FINALIZERS.includes(finalizer))
+      findings.invalid(`metadata.finalizers[${index}]`, finalizer, "name is neither a standard finalizer name nor is it fully qualified");
   }
 }
 

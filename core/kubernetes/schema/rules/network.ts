@@ -1,5 +1,5 @@
 /** The rules of services and their endpoints, ingresses and network policies (pkg/apis/core and networking, validation). */
-import { isIP } from "node:net";
+import { BlockList, isIP } from "node:net";
 import type { KubeObject } from "../object.ts";
 import { isObject } from "../read.ts";
 import { type Findings, items, type Json, missing, part, qualified, texts, validateLabels } from "./findings.ts";
@@ -59,7 +59,13 @@ export function service(findings: Findings, object: KubeObject): void {
     }
     numbers.add(number);
   }
-  if (own === "None" && type === "LoadBalancer") findings.invalid("spec.clusterIPs[0]", "None", "may not be set to 'None' for LoadBalancer services");
+  const onNodes = ports.map(({ protocol, nodePort }, index) => (nodePort === undefined ? index : `${String(protocol)} ${Number(nodePort)}`));
+  for (const [index, one] of onNodes.entries())
+    if (onNodes.indexOf(one) < index) findings.duplicate(`spec.ports[${index}].nodePort`, ports[index]!["nodePort"]);
+  for (const [index, one] of texts(spec["ipFamilies"]).entries()) findings.mustBe(`spec.ipFamilies[${index}]`, one, ["IPv4", "IPv6"]);
+  findings.oneOf("spec.ipFamilyPolicy", spec["ipFamilyPolicy"], ["PreferDualStack", "RequireDualStack", "SingleStack"]);
+  if (own === "None" && type === "NodePort") findings.invalid("spec.clusterIPs[0]", "None", "may not be set to 'None' for NodePort services");
+  else if (own === "None" && type === "LoadBalancer") findings.invalid("spec.clusterIPs[0]", "None", "may not be set to 'None' for LoadBalancer services");
   else if (own !== "None" && own !== "") address(findings, "spec.clusterIPs[0]", own);
   for (const [index, one] of (Array.isArray(spec["externalIPs"]) ? (spec["externalIPs"] as unknown[]) : []).entries())
     address(findings, `spec.externalIPs[${index}]`, one);
@@ -116,6 +122,8 @@ export function ingressClass(findings: Findings, object: KubeObject): void {
   const controller = String(part(object, "spec")["controller"] ?? "");
   if (controller === "") findings.required("spec.controller");
   else if (!/^[^/]+\/./.test(controller)) findings.invalid("spec.controller", controller, 'must be a domain-prefixed path (such as "acme.io/foo")');
+  const { apiGroup } = part(part(object, "spec"), "parameters");
+  if (apiGroup !== undefined) findings.name("spec.parameters.apiGroup", apiGroup, "subdomain");
 }
 
 function ingressBackend(findings: Findings, field: string, backend: Json): void {
@@ -159,10 +167,15 @@ function ingressPath(findings: Findings, field: string, path: Json): void {
   ingressBackend(findings, `${field}.backend`, part(path, "backend"));
 }
 
-function range(findings: Findings, field: string, text: string): void {
+/** @returns undefined where it is none */
+function rangeIn(text: string): { ip: string; bits: number; family: "ipv4" | "ipv6" } | undefined {
   const [ip = "", bits = "", more] = text.split("/");
-  if (more !== undefined || isIP(ip) === 0 || !/^\d{1,3}$/.test(bits) || Number(bits) > (isIP(ip) === 4 ? 32 : 128))
-    findings.invalid(field, text, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
+  if (more !== undefined || isIP(ip) === 0 || ip.includes("%") || !/^\d{1,3}$/.test(bits) || Number(bits) > (isIP(ip) === 4 ? 32 : 128)) return undefined;
+  return { ip, bits: Number(bits), family: isIP(ip) === 4 ? "ipv4" : "ipv6" };
+}
+
+function range(findings: Findings, field: string, text: string): void {
+  if (rangeIn(text) === undefined) findings.invalid(field, text, "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)");
 }
 
 function policyPort(findings: Findings, path: string, { protocol, port, endPort }: Json): void {
@@ -183,7 +196,16 @@ function policyPeer(findings: Findings, path: string, peer: Json): void {
   if (!isObject(ipBlock)) return;
   if (missing(ipBlock, "cidr")) return findings.required(`${path}.ipBlock.cidr`);
   range(findings, `${path}.ipBlock.cidr`, String(ipBlock["cidr"]));
-  for (const [index, one] of texts(ipBlock["except"]).entries()) range(findings, `${path}.ipBlock.except[${index}]`, one);
+  const whole = rangeIn(String(ipBlock["cidr"]));
+  for (const [index, one] of texts(ipBlock["except"]).entries()) {
+    const field = `${path}.ipBlock.except[${index}]`;
+    range(findings, field, one);
+    const except = rangeIn(one);
+    if (whole === undefined || except === undefined) continue;
+    const within = new BlockList();
+    within.addSubnet(whole.ip, whole.bits, whole.family);
+    if (except.bits <= whole.bits || !within.check(except.ip, except.family)) findings.invalid(field, one, "must be a strict subset of `cidr`");
+  }
 }
 
 export function networkPolicy(findings: Findings, object: KubeObject): void {

@@ -1,12 +1,11 @@
 /** The rules of a pod's spec, wherever one stands: its containers and volumes together, and where it may run. */
-import type { KubeObject } from "../object.ts";
+import { type KubeObject, MIRROR } from "../object.ts";
 import { isObject } from "../read.ts";
 import { validateContainer, validateSeccomp } from "./container.ts";
 import { type Findings, items, type Json, missing, part, qualified, validateLabels } from "./findings.ts";
 import { validateVolumes } from "./pod-volumes.ts";
 import { validateNodeSelector, validateSelector } from "./selectors.ts";
 
-const MIRROR = "kubernetes.io/config.mirror";
 export const EFFECTS = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
 function toleration(findings: Findings, where: string, one: Json): void {

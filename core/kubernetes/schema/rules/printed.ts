@@ -1,7 +1,5 @@
 /** Values of typed fields as Go's %#v shows them in an error: a struct with its type and all of its fields. */
-import { items, part } from "./findings.ts";
-
-type Json = Record<string, unknown>;
+import { items, type Json, part } from "./findings.ts";
 
 /** Stands in an error as it is. */
 export class Printed {

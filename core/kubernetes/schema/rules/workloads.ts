@@ -1,6 +1,6 @@
 /** The rules of what makes pods: deployments and their like, jobs, autoscalers (pkg/apis/apps, batch and autoscaling, validation). */
 import { cronProblem } from "../../../ground/schedule/cron-problem.ts";
-import type { KubeObject } from "../object.ts";
+import { jobLabels, type KubeObject } from "../object.ts";
 import { isObject } from "../read.ts";
 import { type Findings, items, type Json, part, validateLabels } from "./findings.ts";
 import { validatePodSpec } from "./pod.ts";
@@ -48,6 +48,8 @@ function selection(findings: Findings, { kind }: KubeObject, spec: Json, labels:
 /** A number of pods, or a percentage of them. */
 export function share(findings: Findings, field: string, value: unknown): void {
   findings.notNegative(field, value);
+  if (!field.endsWith("maxSurge") && typeof value === "string" && PERCENT.test(value) && Number.parseInt(value) > 100)
+    findings.invalid(field, intOrString(value), "must not be greater than 100%");
   if (typeof value === "string" && !PERCENT.test(value)) {
     findings.invalid(
       field,
@@ -128,11 +130,29 @@ function podTemplate(findings: Findings, spec: Json): void {
     findings.add("FieldValueNotSupported", "spec.template.spec.restartPolicy", 'supported values: "Always"', policy);
 }
 
-export function job(findings: Findings, path: string, spec: Json): void {
+export function job(findings: Findings, object: KubeObject): void {
+  const spec = part(object, "spec");
+  const labels = part(part(part(spec, "template"), "metadata"), "labels");
+  const { selector } = spec;
+  const { name = "", uid } = object.metadata;
+  if (spec["manualSelector"] !== true && isObject(selector) && uid !== undefined) {
+    const own = jobLabels(name, uid);
+    for (const [label, value] of Object.entries(own))
+      if (labels[label] !== value) findings.invalid(`spec.template.metadata.labels[${label}]`, labelMap(labels), `must be '${value}'`);
+    if (!matches(selector, own)) findings.invalid("spec.selector", labelSelector(selector), "`selector` not auto-generated");
+  }
+  jobSpec(findings, "spec", spec);
+  if (spec["manualSelector"] === true && !isObject(selector)) findings.required("spec.selector");
+  if (isObject(selector) ? !matches(selector, labels) : spec["manualSelector"] === true)
+    findings.invalid("spec.template.metadata.labels", labelMap(labels), UNLIKE);
+}
+
+function jobSpec(findings: Findings, path: string, spec: Json): void {
   for (const field of ["parallelism", "completions", "backoffLimit", "activeDeadlineSeconds", "ttlSecondsAfterFinished"])
     findings.notNegative(`${path}.${field}`, spec[field]);
   if (spec["completionMode"] === "Indexed" && typeof spec["completions"] !== "number")
     findings.required(`${path}.completions`, "when completion mode is Indexed");
+  validateLabels(findings, `${path}.template.labels`, part(part(part(spec, "template"), "metadata"), "labels"));
   const pod = part(part(spec, "template"), "spec");
   validatePodSpec(findings, `${path}.template.spec`, pod);
   if (pod["restartPolicy"] === "Always") findings.required(`${path}.template.spec.restartPolicy`, 'valid values: "OnFailure", "Never"');
@@ -161,7 +181,7 @@ export function cronJob(findings: Findings, object: KubeObject): void {
   if (spec["timeZone"] === "") findings.invalid("spec.timeZone", "", "timeZone must be nil or non-empty string");
   else if (typeof spec["timeZone"] === "string" && !isTimeZone(spec["timeZone"]))
     findings.invalid("spec.timeZone", spec["timeZone"], `unknown time zone ${spec["timeZone"]}`);
-  job(findings, "spec.jobTemplate.spec", part(part(spec, "jobTemplate"), "spec"));
+  jobSpec(findings, "spec.jobTemplate.spec", part(part(spec, "jobTemplate"), "spec"));
   if ((object.metadata.name ?? "").length > CRON_NAME_MAX)
     findings.invalid("metadata.name", object.metadata.name, `must be no more than ${CRON_NAME_MAX} characters`);
 }

@@ -12,6 +12,7 @@ import { requestIn, SIGNING_REQUESTS } from "../signing-requests.ts";
 import { isMirror, part, qosClass } from "../strategies.ts";
 import type { Admission } from "../writes.ts";
 import { brokenRules } from "./cel.ts";
+import { checkResize } from "./claim-resize.ts";
 import { checkLimits, giveLimits } from "./limit-range.ts";
 import { type AccountWays, giveAccount } from "./pod-account.ts";
 import { givePriority } from "./pod-priority.ts";
@@ -38,6 +39,7 @@ export const USUAL_PLUGINS: readonly string[] = [
   "Priority",
   "RuntimeClass",
   "PodSecurity",
+  "PersistentVolumeClaimResize",
   "CertificateSubjectRestriction",
   "MutatingAdmissionWebhook",
   "ValidatingAdmissionWebhook",
@@ -83,6 +85,7 @@ export class StandardAdmission implements Admission {
     if (isNew && typeName(type) === SIGNING_REQUESTS) this.checkRequest(write);
     if (isNew && ways.plugins.has("LimitRanger") && ["pods", "persistentvolumeclaims"].includes(typeName(type)) && !isMirror(object))
       checkLimits(write, await ways.list("", "limitranges", namespace));
+    if (typeName(type) === "persistentvolumeclaims" && ways.plugins.has("PersistentVolumeClaimResize")) await checkResize(write, ways);
     const makesPods =
       object.kind === "Pod" ? isNew : operation !== "DELETE" && subresource === "" && isMap(at(object, "spec.template") ?? at(object, "spec.jobTemplate"));
     if (makesPods && type.namespaced && ways.plugins.has("PodSecurity")) checkSecurity(write, await ways.find("", "namespaces", "", namespace));

@@ -1,23 +1,43 @@
 /** A service gets its address and its ports on the nodes (kubernetes pkg/registry/core/service). */
 import { isIP } from "node:net";
 import type { KubeObject } from "../../schema/index.ts";
-import { internal, invalid } from "../api-error.ts";
-import { type ClusterIps, freeNodePort } from "../cluster-ips.ts";
-import { isMap, listAt, textAt } from "../kube-object.ts";
-import type { ServedType } from "../served-type.ts";
+import { type ApiError, internal, invalid } from "../api-error.ts";
+import type { ClusterIps } from "../cluster-ips.ts";
+import { isMap, type JsonMap, listAt, numberAt, textAt } from "../kube-object.ts";
+import type { NodePorts } from "../node-ports.ts";
 import { part } from "../strategies.ts";
 import type { Lookups, Write } from "./write.ts";
 
 export interface AddressWays extends Lookups {
   readonly ips: ClusterIps;
+  readonly nodePorts: NodePorts;
   readonly draw: () => number;
 }
 
-/** Who changes the type or the policy need not take away the port that only the former had. */
-function dropOfBalancer(service: KubeObject, old: KubeObject): void {
-  const spec = part(service, "spec");
-  const isChecked = spec["type"] === "LoadBalancer" && spec["externalTrafficPolicy"] === "Local";
-  if (!isChecked && spec["healthCheckNodePort"] === part(old, "spec")["healthCheckNodePort"]) delete spec["healthCheckNodePort"];
+const portsOf = (service: unknown): JsonMap[] => listAt(service, "spec.ports").filter(isMap);
+const nodePortsOf = (service: unknown): number[] => [
+  ...portsOf(service).map((port) => numberAt(port, "nodePort", 0)),
+  numberAt(service, "spec.healthCheckNodePort", 0),
+];
+const isOnNodes = (service: KubeObject): boolean => ["NodePort", "LoadBalancer"].includes(textAt(service, "spec.type"));
+/** A balancer asks each node whether it has pods. */
+const isChecked = (service: KubeObject): boolean =>
+  textAt(service, "spec.type") === "LoadBalancer" && textAt(service, "spec.externalTrafficPolicy") === "Local";
+
+function refusal({ type, object }: Write, field: string, value: string | number, why: string): ApiError {
+  return invalid(type, object.metadata.name ?? "", [{ reason: "FieldValueInvalid", message: `Invalid value: ${value}: ${why}`, field }]);
+}
+
+/** Who changes the type or the policy need not take away what only the former had. */
+function dropFormer(service: KubeObject, old: KubeObject): void {
+  const [spec, before] = [part(service, "spec"), part(old, "spec")];
+  const drop = (field: string): void => void (spec[field] === before[field] && delete spec[field]);
+  if (isChecked(service)) spec["healthCheckNodePort"] ??= before["healthCheckNodePort"];
+  else drop("healthCheckNodePort");
+  if (spec["type"] !== "LoadBalancer") for (const field of ["allocateLoadBalancerNodePorts", "loadBalancerClass"]) drop(field);
+  if (isOnNodes(service)) return;
+  if (listAt(spec, "externalIPs").length === 0) drop("externalTrafficPolicy");
+  if (isOnNodes(old)) for (const port of portsOf(service)) delete port["nodePort"];
 }
 
 export class ServiceAddresses {
@@ -27,60 +47,70 @@ export class ServiceAddresses {
   constructor(private readonly ways: AddressWays) {}
 
   /** @throws ApiError */
-  async give({ type, object, old }: Write): Promise<void> {
-    if (old !== undefined) dropOfBalancer(object, old);
-    if (old !== undefined && textAt(object, "spec.type") === textAt(old, "spec.type")) return;
-    if (old !== undefined && textAt(object, "spec.type") === "ClusterIP") {
-      for (const port of listAt(object, "spec.ports").filter(isMap)) delete port["nodePort"];
-      delete part(object, "spec")["externalTrafficPolicy"];
-    }
-    const mine = this.turn.then(() => this.giveAddress(type, object));
+  async give(write: Write): Promise<void> {
+    const { object, old, subresource } = write;
+    if (subresource !== "") return;
+    if (old !== undefined) dropFormer(object, old);
+    if (textAt(object, "spec.type") === "ExternalName") return;
+    const needsAddress = old === undefined || textAt(old, "spec.type") === "ExternalName";
+    if (!needsAddress && !isOnNodes(object)) return;
+    const mine = this.turn.then(async () => {
+      const others = (await this.ways.list("", "services", "")).filter(({ metadata }) => metadata.uid !== object.metadata.uid);
+      if (needsAddress) this.giveAddress(write, others);
+      if (isOnNodes(object)) this.givePorts(write, others);
+    });
     this.turn = mine.catch(() => undefined);
     await mine;
   }
 
-  private async giveAddress(type: ServedType, service: KubeObject): Promise<void> {
-    const spec = part(service, "spec");
-    const kind = textAt(spec, "type") || "ClusterIP";
-    if (kind === "ExternalName") return;
-    const others = (await this.ways.list("", "services", "")).filter(({ metadata }) => metadata.uid !== service.metadata.uid);
+  private giveAddress(write: Write, others: readonly KubeObject[]): void {
+    const spec = part(write.object, "spec");
     const asked = textAt(spec, "clusterIP");
-    if (asked === "") {
-      const address = this.ways.ips.free(new Set(others.map((one) => textAt(one, "spec.clusterIP"))), this.ways.draw);
-      if (address === undefined) throw internal("failed to allocate a serviceIP: range is full");
-      spec["clusterIP"] = address;
-    } else if (asked !== "None" && isIP(asked) !== 0) {
-      const refuse = (why: string): never => {
-        throw invalid(type, service.metadata.name ?? "", [
-          { reason: "FieldValueInvalid", message: `Invalid value: []string{"${asked}"}: ${why}`, field: "spec.clusterIPs" },
-        ]);
-      };
-      if (!this.ways.ips.has(asked))
-        refuse(`failed to allocate IP ${asked}: the provided IP (${asked}) is not in the valid range. The range of valid IPs is ${this.ways.ips.range}`);
-      if (others.some((one) => textAt(one, "spec.clusterIP") === asked)) refuse(`failed to allocate IP ${asked}: provided IP is already allocated`);
-    }
-    spec["clusterIPs"] = [spec["clusterIP"]];
     // without an address and without pods of its own it may name addresses of either kind
     const either = asked === "None" && !isMap(spec["selector"]);
-    spec["ipFamilies"] ??= either ? ["IPv4", "IPv6"] : ["IPv4"];
+    const six = listAt(spec, "ipFamilies").indexOf("IPv6");
+    if (!either && spec["ipFamilyPolicy"] === "RequireDualStack")
+      throw refusal(write, "spec.ipFamilyPolicy", '"RequireDualStack"', "this cluster is not configured for dual-stack services");
+    if (!either && six >= 0) throw refusal(write, `spec.ipFamilies[${six}]`, '"IPv6"', "not configured on this cluster");
+    const taken = new Set(others.map((one) => textAt(one, "spec.clusterIP")));
+    if (asked === "") {
+      const address = this.ways.ips.free(taken, this.ways.draw);
+      if (address === undefined) throw internal("failed to allocate a serviceIP: range is full");
+      spec["clusterIP"] = address;
+    } else if (isIP(asked) !== 0) {
+      const failure = (why: string): ApiError => refusal(write, "spec.clusterIPs", `[]string{"${asked}"}`, `failed to allocate IP ${asked}: ${why}`);
+      if (!this.ways.ips.has(asked)) throw failure(`the provided IP (${asked}) is not in the valid range. The range of valid IPs is ${this.ways.ips.range}`);
+      if (taken.has(asked)) throw failure("provided IP is already allocated");
+    }
+    spec["clusterIPs"] = [spec["clusterIP"]];
     spec["ipFamilyPolicy"] ??= either ? "RequireDualStack" : "SingleStack";
-    spec["internalTrafficPolicy"] ??= "Cluster";
-    if (kind === "NodePort" || kind === "LoadBalancer") this.givePorts(type, service, others);
+    spec["ipFamilies"] ??= either && spec["ipFamilyPolicy"] !== "SingleStack" ? ["IPv4", "IPv6"] : ["IPv4"];
   }
 
-  private givePorts(type: ServedType, service: KubeObject, others: readonly KubeObject[]): void {
-    const taken = new Set(others.flatMap((one) => listAt(one, "spec.ports").filter(isMap)).map((port) => Number(port["nodePort"] ?? 0)));
-    for (const port of listAt(service, "spec.ports").filter(isMap)) {
-      const asked = Number(port["nodePort"] ?? 0);
-      if (asked !== 0 && taken.has(asked))
-        throw invalid(type, service.metadata.name ?? "", [
-          { reason: "FieldValueInvalid", message: `Invalid value: ${asked}: provided port is already allocated`, field: "spec.ports[0].nodePort" },
-        ]);
-      const given = asked !== 0 ? asked : freeNodePort(taken, this.ways.draw);
-      if (given === undefined) throw internal("failed to allocate a nodePort: range is full");
-      port["nodePort"] = given;
-      taken.add(given);
+  private givePorts(write: Write, others: readonly KubeObject[]): void {
+    const { object: service, old, context } = write;
+    const { nodePorts, draw } = this.ways;
+    const spec = part(service, "spec");
+    const ports = portsOf(service);
+    const taken = new Set(others.flatMap(nodePortsOf));
+    const own = nodePortsOf(old);
+    for (const [index, asked] of nodePortsOf(service).entries()) {
+      if (asked === 0 || own.includes(asked)) continue;
+      const field = index < ports.length ? `spec.ports[${index}].nodePort` : "spec.healthCheckNodePort";
+      const twice = ports.slice(0, index).some(({ port, nodePort }) => nodePort === asked && port !== ports[index]?.["port"]);
+      if (taken.has(asked) || twice) throw refusal(write, field, asked, "provided port is already allocated");
+      // a dry run of Kubernetes does not look at the range either
+      if (!nodePorts.has(asked) && !context.dryRun)
+        throw refusal(write, field, asked, `provided port is not in the valid range. The range of valid ports is ${nodePorts.range}`);
     }
-    part(service, "spec")["externalTrafficPolicy"] ??= "Cluster";
+    const free = (): number => {
+      const port = nodePorts.free(new Set([...taken, ...nodePortsOf(service)]), draw);
+      if (port === undefined) throw internal("failed to allocate a nodePort: range is full");
+      return port;
+    };
+    // one port for TCP and for UDP is one on the nodes too
+    const twin = ({ port }: JsonMap): unknown => ports.find((one) => one["port"] === port && one["nodePort"] !== undefined)?.["nodePort"];
+    if (spec["allocateLoadBalancerNodePorts"] !== false) for (const port of ports) port["nodePort"] ??= twin(port) ?? free();
+    if (isChecked(service)) spec["healthCheckNodePort"] ??= free();
   }
 }

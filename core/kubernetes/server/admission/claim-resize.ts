@@ -1,0 +1,16 @@
+/** A claim grows only where its storage class allows it (admission plugin PersistentVolumeClaimResize). */
+import { amountIn, NOTHING } from "../amounts.ts";
+import { forbidden } from "../api-error.ts";
+import { at, textAt } from "../kube-object.ts";
+import type { Lookups, Write } from "./write.ts";
+
+const sizeOf = (claim: unknown): bigint => (amountIn(at(claim, "spec.resources.requests"), "storage") ?? NOTHING).nanos;
+
+/** @throws ApiError 403 */
+export async function checkResize({ type, object, old }: Write, lookups: Lookups): Promise<void> {
+  if (old === undefined || sizeOf(object) <= sizeOf(old)) return;
+  const name = textAt(old, "spec.storageClassName");
+  if (name !== "" && at(await lookups.find("storage.k8s.io", "storageclasses", "", name), "allowVolumeExpansion") === true) return;
+  const why = "only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize";
+  throw forbidden(type, object.metadata.name ?? "", why);
+}

@@ -1,0 +1,37 @@
+/** The ports of services on the nodes: --service-node-port-range (kubernetes pkg/registry/core/service/portallocator). */
+
+export const USUAL_NODE_PORTS = "30000-32767";
+
+export class NodePorts {
+  private readonly first: number;
+  private readonly count: number;
+
+  /** @param range "30000-32767", "30000+2767" or one port. @throws Error where it is no such range */
+  constructor(range = USUAL_NODE_PORTS) {
+    const [, first, sign, other] = /^(\d+)(?:([-+])(\d+))?$/.exec(range.trim()) ?? [];
+    if (first === undefined) throw new Error(`unable to parse port range: ${range}`);
+    this.first = Number(first);
+    const last = sign === "-" ? Number(other) : this.first + Number(other ?? 0);
+    if (last > 65535) throw new Error(`the port range cannot be greater than 65535: ${range}`);
+    if (last < this.first) throw new Error(`end port cannot be less than start port: ${range}`);
+    this.count = last - this.first + 1;
+  }
+
+  get range(): string {
+    return `${this.first}-${this.first + this.count - 1}`;
+  }
+
+  has(port: number): boolean {
+    return port >= this.first && port < this.first + this.count;
+  }
+
+  /** @param draw from 0 up to 1. @returns undefined where all are taken */
+  free(taken: ReadonlySet<number>, draw: () => number): number | undefined {
+    const start = Math.floor(draw() * this.count);
+    for (let step = 0; step < this.count; step++) {
+      const port = this.first + ((start + step) % this.count);
+      if (port !== 0 && !taken.has(port)) return port;
+    }
+    return undefined;
+  }
+}
