@@ -259,7 +259,7 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   },
   "scheduling.PriorityClass": (object) => set(object, { preemptionPolicy: "PreemptLowerPriority" }),
   "apiextensions.CustomResourceDefinitionSpec": (spec) => {
-    set(spec, { conversion: { strategy: "None" } });
+    set(inner(spec, "conversion"), { strategy: "None" });
     const names = inner(spec, "names");
     const kind = typeof names["kind"] === "string" ? names["kind"] : "";
     set(names, { singular: kind.toLowerCase(), listKind: `${kind}List` });

@@ -6,9 +6,9 @@ export class NodePorts {
   private readonly first: number;
   private readonly count: number;
 
-  /** @param range "30000-32767", "30000+2767" or one port. @throws Error where it is no such range */
+  /** @param range "30000-32767", "30000+2767" or one port; the usual one where it is empty. @throws Error where it is no such range */
   constructor(range = USUAL_NODE_PORTS) {
-    const [, first, sign, other] = /^(\d+)(?:([-+])(\d+))?$/.exec(range.trim()) ?? [];
+    const [, first, sign, other] = /^(\d+)(?:([-+])(\d+))?$/.exec(range.trim() || USUAL_NODE_PORTS) ?? [];
     if (first === undefined) throw new Error(`unable to parse port range: ${range}`);
     this.first = Number(first);
     const last = sign === "-" ? Number(other) : this.first + Number(other ?? 0);

@@ -147,7 +147,7 @@ export class Writes {
       this.judge(next, [
         ...this.newlyWrong(next, current),
         // these change a pod as nobody else may, and nothing else of it
-        ...(subresource === "binding" || subresource === "ephemeralcontainers" ? [] : this.around.kinds.validateUpdate(next, current)),
+        ...(subresource === "binding" || subresource === "ephemeralcontainers" ? [] : this.around.kinds.validateUpdate(next, this.withDefaults(current))),
       ]);
       await this.around.admission.validate(write);
       if (this.isGone(next) && !context.dryRun) {
@@ -159,6 +159,13 @@ export class Writes {
       const written = await this.writeAt(namespace, name, current.metadata.resourceVersion, next, current);
       if (written !== undefined) return written;
     }
+  }
+
+  /** What was stored before a field had a default is not changed by getting it. */
+  private withDefaults(stored: KubeObject): KubeObject {
+    const object = structuredClone(stored);
+    this.around.kinds.applyDefaults(object, this.type.schema);
+    return object;
   }
 
   /** What was stored before there was a rule against it can still be labelled, given a status and rid of its finalizers. */

@@ -10,10 +10,15 @@ import { kinds } from "./kinds.ts";
 
 let api: Api;
 let hasRules: boolean;
+let hasDefaults: boolean;
 
 beforeEach(async () => {
-  hasRules = true;
-  api = memoryApi(nodeClock, { ...kinds, validate: (object, schema) => (hasRules ? kinds.validate(object, schema) : []) });
+  hasRules = hasDefaults = true;
+  api = memoryApi(nodeClock, {
+    ...kinds,
+    applyDefaults: (object, schema) => void (hasDefaults && kinds.applyDefaults(object, schema)),
+    validate: (object, schema) => (hasRules ? kinds.validate(object, schema) : []),
+  });
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, TESTER);
 });
 
@@ -37,6 +42,16 @@ it("what was stored before there was a rule against it can be changed, but not f
   await expect(patched("nodes", "", "old", { spec: { taints: [taint, { key: "b" }] } })).rejects.toThrow(
     'Node "old" is invalid: metadata.taints[1].effect: Required value',
   );
+});
+
+it("what was stored before a field had a default can be changed, also where that field is fixed", async () => {
+  const spec = { capacity: { storage: "1Gi" }, accessModes: ["ReadWriteOnce"], iscsi: { targetPortal: "nas:3260", iqn: "iqn.2026-01.example:a", lun: 0 } };
+  hasDefaults = false;
+  const stored = await api.named("", "persistentvolumes")!.writes.create("", { metadata: { name: "old" }, spec }, TESTER);
+  expect(stored).not.toHaveProperty("spec.iscsi.iscsiInterface");
+  hasDefaults = true;
+  expect(await patched("persistentvolumes", "", "old", { metadata: { finalizers: null } })).toHaveProperty("spec.iscsi.iscsiInterface", "default");
+  await expect(patched("persistentvolumes", "", "old", { spec: { iscsi: { lun: 1 } } })).rejects.toThrow("is immutable after creation");
 });
 
 it("a service that is no balancer any more loses the port of its health check", async () => {
