@@ -66,7 +66,9 @@ export class InnerDoor implements Door {
   }
 
   create(group: string, plural: string, object: JsonMap, as: string): Promise<KubeObject> {
-    return this.traced("create", group, plural, object, "", as, ({ writes }, namespace) => writes.create(namespace, object, context(as)));
+    // as over the wire: what is undefined is left out, and not refused
+    const body = JSON.parse(JSON.stringify(object)) as JsonMap;
+    return this.traced("create", group, plural, object, "", as, ({ writes }, namespace) => writes.create(namespace, body, context(as)));
   }
 
   change(group: string, plural: string, object: KubeObject, subresource: string, as: string, make: Modify): Promise<KubeObject> {

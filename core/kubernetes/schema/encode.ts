@@ -3,6 +3,7 @@
  * strings, numbers and structs always present, pointers, lists and maps only if set, map keys sorted.
  * @throws DecodeError for JSON that does not fit the type (callers that use readObject first never see it)
  */
+import { goJson } from "../../ground/proto/go-json.ts";
 import { BackWriter } from "./back-writer.ts";
 import { DecodeError } from "./object.ts";
 import { canonicalQuantity } from "./quantity.ts";
@@ -93,7 +94,8 @@ function writeSpecial(out: BackWriter, special: Special, value: unknown, path: s
       if (value === undefined) return;
       {
         const before = out.length;
-        out.text(JSON.stringify(value));
+        // controllers compare the bytes of a revision with their own
+        out.text(special === "Raw" ? goJson(value) : JSON.stringify(value));
         out.close(1, before);
       }
       return;

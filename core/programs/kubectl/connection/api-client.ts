@@ -2,6 +2,7 @@
  * Requests to an API server: HTTPS with the lab's address book, credentials, impersonation, and answers that are no success as
  * StatusError. What goes wrong before an answer is told in the words of Go's net, tls and x509 packages, as kubectl tells it.
  */
+import { goJson } from "../../../ground/proto/go-json.ts";
 import { randomUUID } from "node:crypto";
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage } from "node:http";
 import { Agent, request as httpsRequest } from "node:https";
@@ -9,7 +10,7 @@ import { isIP } from "node:net";
 import { checkServerIdentity, type PeerCertificate } from "node:tls";
 import type { ProgramIo } from "../../program.ts";
 import { ConnectionError, KubectlError, type Status, statusOf, StatusError } from "../failures.ts";
-import { goJson, isObject, type Json } from "../objects/json.ts";
+import { isObject, type Json } from "../objects/json.ts";
 import { klogLine } from "./klog.ts";
 import type { Target } from "./target.ts";
 import { dialWords } from "../../../ground/tls/dial-words.ts";

@@ -1,6 +1,7 @@
 /** JSONPath templates of kubectl (client-go util/jsonpath): `{range .items[*]}{.metadata.name}{"\n"}{end}`. */
+import { goJson } from "../../../ground/proto/go-json.ts";
 import { KubectlError } from "../failures.ts";
-import { goJson, isObject, sorted } from "../objects/json.ts";
+import { isObject, sorted } from "../objects/json.ts";
 
 type Step =
   | { readonly kind: "field"; readonly name: string }

@@ -1,9 +1,10 @@
 /** `-o`: how the object that a command made or changed is printed; without it a line such as `pod/web created`. */
+import { goJson } from "../../../ground/proto/go-json.ts";
 import { flag } from "../command.ts";
 import { type Mapping, objectName } from "../connection/discovery.ts";
 import { klogLine } from "../connection/klog.ts";
 import { KubectlError } from "../failures.ts";
-import { goJson, isObject, type Json, mapsAt, nameOf, sorted } from "../objects/json.ts";
+import { isObject, type Json, mapsAt, nameOf, sorted } from "../objects/json.ts";
 import type { Session } from "../session.ts";
 import { GoTemplate } from "./go-template.ts";
 import { JsonPath } from "./jsonpath.ts";

@@ -1,9 +1,10 @@
 /** `kubectl apply`: the three-way merge of what was applied last, what is written and what lives, or the server's own apply. */
+import { goJson } from "../../../ground/proto/go-json.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll, withSource } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
-import { goJson, type Json, type KubeObject } from "../objects/json.ts";
+import { type Json, type KubeObject } from "../objects/json.ts";
 import { eachOfFiles, meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import { yamlText } from "../output/yaml.ts";

@@ -1,10 +1,11 @@
 /** `kubectl edit`: an object goes to the editor and back, until the server takes it. */
+import { goJson } from "../../../ground/proto/go-json.ts";
 import { parse } from "yaml";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { objectName } from "../connection/discovery.ts";
 import { KubectlError, StatusError, throwAll } from "../failures.ts";
-import { goJson, isObject, sorted, withAt } from "../objects/json.ts";
+import { isObject, sorted, withAt } from "../objects/json.ts";
 import { meant } from "../objects/targets.ts";
 import { yamlText } from "../output/yaml.ts";
 import { FILE_FLAGS, manager, RECORD_FLAG, VALIDATE_FLAG } from "./flags.ts";

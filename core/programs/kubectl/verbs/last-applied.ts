@@ -1,5 +1,6 @@
 /** What kubectl notes on objects: what was applied last, and the line that changed them. */
-import { goJson, type Json, type KubeObject, sorted, withAt } from "../objects/json.ts";
+import { goJson } from "../../../ground/proto/go-json.ts";
+import { type Json, type KubeObject, sorted, withAt } from "../objects/json.ts";
 import type { Session } from "../session.ts";
 
 export const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";

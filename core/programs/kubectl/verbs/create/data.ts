@@ -1,11 +1,12 @@
 /** `kubectl create configmap` and `secret`. */
+import { goJson } from "../../../../ground/proto/go-json.ts";
 import { isUtf8 } from "node:buffer";
 import { basename, join } from "node:path/posix";
 import { readdirSync, statSync } from "../../../../ground/platform/rights/fs.ts";
 import { readPair, TlsError } from "../../../../ground/tls/tls-info.ts";
 import { flag, type KubectlCommand } from "../../command.ts";
 import { KubectlError } from "../../failures.ts";
-import { filled, goJson, type Json } from "../../objects/json.ts";
+import { filled, type Json } from "../../objects/json.ts";
 import type { Session } from "../../session.ts";
 import { generator } from "./generator.ts";
 
