@@ -3,7 +3,7 @@
  * strings, numbers and structs always present, pointers, lists and maps only if set, map keys sorted.
  * @throws DecodeError for JSON that does not fit the type (callers that use readObject first never see it)
  */
-import { goJson } from "../../ground/proto/go-json.ts";
+import { goJson } from "./go-text.ts";
 import { BackWriter } from "./back-writer.ts";
 import { DecodeError } from "./object.ts";
 import { canonicalQuantity } from "./quantity.ts";

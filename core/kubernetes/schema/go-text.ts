@@ -1,4 +1,4 @@
-/** JSON values as Go prints them, for errors that carry what they are about. */
+/** JSON values as Go prints them: for errors that carry what they are about, and where bytes count. */
 import { isObject } from "./read.ts";
 
 /** With %v: `map[a:1 b:[x y]]` */
@@ -23,4 +23,10 @@ export function goSource(value: unknown): string {
       .map((key) => `${JSON.stringify(key)}:${goSource(value[key])}`)
       .join(", ")}}`;
   return JSON.stringify(value);
+}
+
+/** As Go's encoding/json writes it: `<`, `>` and `&` escaped. */
+export function goJson(value: unknown, indent = ""): string {
+  const text = indent === "" ? JSON.stringify(value) : JSON.stringify(value, undefined, indent);
+  return text.replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

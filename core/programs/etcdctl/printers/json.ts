@@ -2,16 +2,19 @@
  * `-w json`: what Go's encoding/json makes of etcd's structs: the schema's names, integers bare (so uint64 stay exact), bytes as
  * base64, zero fields left out, one line.
  */
-import { goJson } from "../../../ground/proto/go-json.ts";
 import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
 import { Event } from "../../../ground/proto/gen/mvccpb.ts";
 import type { Codec, FieldInfo } from "../../../ground/proto/wire.ts";
 import type { Answer, PrintOptions } from "./answer.ts";
 
+function goString(text: string): string {
+  return JSON.stringify(text).replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
+}
+
 function scalar(field: FieldInfo, value: unknown): string {
   if (field.kind === "message") return messageJson(field.message!(), value as Record<string, unknown>);
   if (field.kind === "bytes") return `"${(value as Buffer).toString("base64")}"`;
-  if (field.kind === "string") return goJson(value as string);
+  if (field.kind === "string") return goString(value as string);
   return String(value);
 }
 
@@ -51,7 +54,7 @@ function flat(header: pb.ResponseHeader | undefined, own: readonly (readonly [st
 function memberListHex(response: pb.MemberListResponse): string {
   const header = response.header ?? pb.ResponseHeader.create();
   const members = response.members.map((member) => {
-    const list = (urls: readonly string[]): string => (urls.length === 0 ? "null" : `[${urls.map(goJson).join(",")}]`);
+    const list = (urls: readonly string[]): string => (urls.length === 0 ? "null" : `[${urls.map(goString).join(",")}]`);
     return `{"ID":"${member.ID.toString(16)}","name":"${member.name}","peerURLs":${list(member.peerURLs)},"clientURLs":${list(member.clientURLs)}}`;
   });
   return `{"header":{"cluster_id":"${header.clusterId.toString(16)}","member_id":"${header.memberId.toString(16)}","raft_term":${header.raftTerm}},"members":[${members.join(",")}]}`;
@@ -80,7 +83,7 @@ function text(answer: Answer, options: PrintOptions): string {
       return flat(answer.response.header, [
         ["ID", String(answer.response.ID)],
         ["TTL", String(answer.response.TTL)],
-        ["Error", goJson(answer.response.error)],
+        ["Error", goString(answer.response.error)],
       ]);
     case "revoke":
       return json(pb.LeaseRevokeResponse, answer.response);
@@ -111,11 +114,11 @@ function text(answer: Answer, options: PrintOptions): string {
     case "member-list":
       return options.hex ? memberListHex(answer.response) : json(pb.MemberListResponse, answer.response);
     case "endpoint-health":
-      return `[${answer.list.map((one) => `{"endpoint":${goJson(one.endpoint)},"health":${one.health},"took":${goJson(one.took)}${one.error === "" ? "" : `,"error":${goJson(one.error)}`}}`).join(",")}]`;
+      return `[${answer.list.map((one) => `{"endpoint":${goString(one.endpoint)},"health":${one.health},"took":${goString(one.took)}${one.error === "" ? "" : `,"error":${goString(one.error)}`}}`).join(",")}]`;
     case "endpoint-status":
-      return `[${answer.list.map((one) => `{"Endpoint":${goJson(one.endpoint)},"Status":${json(pb.StatusResponse, one.status)}}`).join(",")}]`;
+      return `[${answer.list.map((one) => `{"Endpoint":${goString(one.endpoint)},"Status":${json(pb.StatusResponse, one.status)}}`).join(",")}]`;
     case "endpoint-hashkv":
-      return `[${answer.list.map((one) => `{"Endpoint":${goJson(one.endpoint)},"HashKV":${json(pb.HashKVResponse, one.hash)}}`).join(",")}]`;
+      return `[${answer.list.map((one) => `{"Endpoint":${goString(one.endpoint)},"HashKV":${json(pb.HashKVResponse, one.hash)}}`).join(",")}]`;
     case "alarm":
       return json(pb.AlarmResponse, answer.response);
     case "move-leader":

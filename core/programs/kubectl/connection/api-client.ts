@@ -2,7 +2,7 @@
  * Requests to an API server: HTTPS with the lab's address book, credentials, impersonation, and answers that are no success as
  * StatusError. What goes wrong before an answer is told in the words of Go's net, tls and x509 packages, as kubectl tells it.
  */
-import { goJson } from "../../../ground/proto/go-json.ts";
+import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { randomUUID } from "node:crypto";
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage } from "node:http";
 import { Agent, request as httpsRequest } from "node:https";

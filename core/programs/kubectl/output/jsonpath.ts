@@ -1,5 +1,5 @@
 /** JSONPath templates of kubectl (client-go util/jsonpath): `{range .items[*]}{.metadata.name}{"\n"}{end}`. */
-import { goJson } from "../../../ground/proto/go-json.ts";
+import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { KubectlError } from "../failures.ts";
 import { isObject, sorted } from "../objects/json.ts";
 

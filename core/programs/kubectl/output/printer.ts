@@ -1,5 +1,5 @@
 /** `-o`: how the object that a command made or changed is printed; without it a line such as `pod/web created`. */
-import { goJson } from "../../../ground/proto/go-json.ts";
+import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { flag } from "../command.ts";
 import { type Mapping, objectName } from "../connection/discovery.ts";
 import { klogLine } from "../connection/klog.ts";

@@ -1,5 +1,5 @@
 /** `kubectl apply`: the three-way merge of what was applied last, what is written and what lives, or the server's own apply. */
-import { goJson } from "../../../ground/proto/go-json.ts";
+import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll, withSource } from "../failures.ts";

@@ -1,5 +1,5 @@
 /** `kubectl edit`: an object goes to the editor and back, until the server takes it. */
-import { goJson } from "../../../ground/proto/go-json.ts";
+import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { parse } from "yaml";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { flag, type KubectlCommand } from "../command.ts";

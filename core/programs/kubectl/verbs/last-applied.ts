@@ -1,5 +1,5 @@
 /** What kubectl notes on objects: what was applied last, and the line that changed them. */
-import { goJson } from "../../../ground/proto/go-json.ts";
+import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { type Json, type KubeObject, sorted, withAt } from "../objects/json.ts";
 import type { Session } from "../session.ts";
 

@@ -1,5 +1,5 @@
 /** `kubectl create configmap` and `secret`. */
-import { goJson } from "../../../../ground/proto/go-json.ts";
+import { goJson } from "../../../../kubernetes/schema/go-text.ts";
 import { isUtf8 } from "node:buffer";
 import { basename, join } from "node:path/posix";
 import { readdirSync, statSync } from "../../../../ground/platform/rights/fs.ts";
