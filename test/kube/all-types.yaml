@@ -208,7 +208,7 @@ capacity: 10Gi
 ---
 apiVersion: storage.k8s.io/v1
 kind: VolumeAttachment
-metadata: {name: plug}
+metadata: {name: disk-0-on-spare}
 spec: {attacher: disk.example.com, nodeName: spare, source: {persistentVolumeName: disk-0}}
 ---
 apiVersion: scheduling.k8s.io/v1

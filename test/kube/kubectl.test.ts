@@ -265,7 +265,7 @@ describe.skipIf(realKubectls.length === 0).each((realKubectls.length > 0 ? realK
         "sc slow",
         "csinode spare",
         "csidriver disk.example.com",
-        "volumeattachment plug",
+        "volumeattachment disk-0-on-spare",
         "csistoragecapacity zone-a",
         "svc web",
         "endpoints outside",
