@@ -126,7 +126,8 @@ async function settled(): Promise<number> {
   }
 }
 
-it("a lab with ten thousand events a second keeps no more after eight hours than after two", async () => {
+// 45 s of one core, and four times that were seen beside the other lane
+it("a lab with ten thousand events a second keeps no more after eight hours than after two", { timeout: 600_000 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
   const clock = new ManualClock();
   const { spawn, started } = fakeMembers();
