@@ -42,6 +42,8 @@ export class BothApiServers {
         "sa.key",
         "--service-cluster-ip-range",
         "10.96.0.0/16",
+        "--service-node-port-range",
+        "30000-31999",
         "--authorization-mode",
         "Node,RBAC",
         "--allow-privileged",

@@ -22,7 +22,7 @@ describe.skipIf(kubectl === undefined)("our own kubectl tells what the real one 
   const must = async (...words: string[]): Promise<void> => expect(await server.own(words)).toMatchObject({ stderr: "", code: 0 });
   beforeAll(async () => {
     await server.serve("--quorum-lab-controllers=false");
-    await must("create", "-f", file);
+    expect(await server.own(["create", "-f", file])).toMatchObject({ stderr: expect.stringMatching(/^(Warning: .*\n)+$/), code: 0 });
     for (const { kind, metadata, status } of objects)
       if (status !== undefined)
         await must("patch", "-n", "field", kind, metadata.name, "--subresource=status", "--type=merge", "-p", JSON.stringify({ status }));

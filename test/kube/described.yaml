@@ -338,3 +338,65 @@ kind: ResourceQuota
 metadata: { name: team, namespace: field }
 spec: { hard: { pods: "10", requests.memory: 4Gi, limits.cpu: "8" }, scopes: [NotTerminating, NotBestEffort] }
 status: { hard: { pods: "10", requests.memory: 4Gi, limits.cpu: "8" }, used: { pods: "3", requests.memory: "1073741824" } }
+---
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: { name: jane, labels: { team: a, by: hand }, annotations: { why: new here } }
+spec:
+  signerName: kubernetes.io/kube-apiserver-client
+  usages: [client auth]
+  expirationSeconds: 86400
+  request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlJQnVEQ0NBVjRDQVFBd2ZURUxNQWtHQTFVRUJoTUNUbG94RGpBTUJnTlZCQWdNQlU5MFlXZHZNUkF3RGdZRApWUVFIREFkRWRXNWxaR2x1TVE4d0RRWURWUVFLREFaMFpXRnRMV0V4RURBT0JnTlZCQW9NQjNKbFlXUmxjbk14CkRqQU1CZ05WQkFzTUJXWnBaV3hrTVFvd0NBWURWUVFGRXdFM01RMHdDd1lEVlFRRERBUnFZVzVsTUZrd0V3WUgKS29aSXpqMENBUVlJS29aSXpqMERBUWNEUWdBRUlqeG9tSDVQUnlPcU9makFIOXMwZ295NVNoNnlCWWxmeDhpaAo3bVNvRHl6SzlTTXNONHRORXpEbWpQT0pCNHpWTEJuVUd3YWFuUERzZjlHYXIxTU1JS0IvTUgwR0NTcUdTSWIzCkRRRUpEakZ3TUc0d2JBWURWUjBSQkdVd1k0SU5ZUzVsZUdGdGNHeGxMbU52YllJTllpNWxlR0Z0Y0d4bExtTnYKYlljRXdBQUNBWWNRSUFFTnVBQUFBQUFBQUFBQUFBQUFBWUVRYW1GdVpVQmxlR0Z0Y0d4bExtTnZiWVlaYzNCcApabVpsT2k4dlpYaGhiWEJzWlM1amIyMHZhbUZ1WlRBS0JnZ3Foa2pPUFFRREFnTklBREJGQWlFQXJiMFkzWDBIClQydDRkRUg4Z292dVluQmFHaXFsQU1FUW9palE2VnJ3ajFZQ0lDWUEySWw2RnFSSCtLY1JsMDlDbEhVVE1pcksKY295VW9abTM0b1QvMDJBRwotLS0tLUVORCBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0K
+---
+apiVersion: certificates.k8s.io/v1
+kind: CertificateSigningRequest
+metadata: { name: joe }
+spec:
+  signerName: example.com/own
+  usages: [server auth]
+  request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlHTk1FRUNBUUF3RGpFTU1Bb0dBMVVFQXd3RGFtOWxNQ293QlFZREsyVndBeUVBRnZtU1RGSzh3T3FmTkNzcgptQTd6MmYxVXgreHhLaGZsa1RkOWgxdnNUUjZnQURBRkJnTXJaWEFEUVFDMlAwMVV2bjBIcFJLQ3hXa0VxTnVjCjU5WXd4TVU2U0ZHMDFPNEM0NnpJRXUvMXJYVG5zbW1aa0VlMUJ3Y3JreEtubTlvMDd1L1VMSGZlL1gydWxkd08KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==
+---
+apiVersion: node.k8s.io/v1
+kind: RuntimeClass
+metadata: { name: boxed }
+handler: boxed
+scheduling: { nodeSelector: { sandbox-api: "yes", kind--ofDisk: fast, example.com/boxed: "yes" } }
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata: { name: raw, namespace: field }
+spec:
+  selector: { matchLabels: { app: raw } }
+  template:
+    metadata: { labels: { app: raw } }
+    spec:
+      containers: [{ name: app, image: busybox, volumeDevices: [{ name: claim, devicePath: /dev/xvda }] }]
+      volumes: [{ name: claim, persistentVolumeClaim: { claimName: copy } }]
+---
+# both are about a group that nobody serves: neither is ever called
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata: { name: guard }
+webhooks:
+  - name: guard.hooks.example.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Ignore
+    timeoutSeconds: 5
+    clientConfig: { service: { namespace: field, name: guard, path: /validate, port: 8443 } }
+    namespaceSelector: { matchExpressions: [{ key: team, operator: In, values: [a] }] }
+    matchConditions: [{ name: not-root, expression: "request.userInfo.username != 'root'" }]
+    rules: [{ operations: [CREATE, UPDATE], apiGroups: [absent.example.com], apiVersions: ["*"], resources: [things], scope: Namespaced }]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: { name: filler }
+webhooks:
+  - name: filler.hooks.example.com
+    admissionReviewVersions: [v1, v1beta1]
+    sideEffects: NoneOnDryRun
+    reinvocationPolicy: IfNeeded
+    matchPolicy: Exact
+    clientConfig: { url: "https://127.0.0.1:1/fill" }
+    objectSelector: { matchLabels: { fill: "yes" } }
+    rules: [{ operations: ["*"], apiGroups: [absent.example.com], apiVersions: [v1], resources: [things/status] }]

@@ -20,6 +20,7 @@ import { homeOf, type Manifest, MERGE, type Question } from "./questions/questio
 import { REFUSALS } from "./questions/refusals.ts";
 import { RULES, SHARING } from "./questions/rules.ts";
 import { CHANGED_DIFFERENTLY, patchBetween, slipsOf, TAKEN_DIFFERENTLY } from "./questions/slips.ts";
+import { WARNINGS, WARNINGS_GROUND } from "./questions/warnings.ts";
 
 const program = process.env["PEER_KUBE_APISERVER"];
 const SLIP_STEP = process.env["SLIPS"] === "all" ? 1 : 10;
@@ -85,12 +86,12 @@ describe.skipIf(program === undefined)(
     beforeAll(() => servers.start(), 120_000);
     afterAll(() => servers.close(), 60_000);
 
-    async function differences(questions: readonly Question[], leftOut = /^$/): Promise<unknown[]> {
+    async function differences(questions: readonly Question[]): Promise<unknown[]> {
       const found: unknown[] = [];
       for (const question of questions) {
         const [own, ours] = (await servers.both(question)).map((answer) => plain(answer)) as [Answer, Answer];
         const { except, ...asked } = question;
-        const here = apart(own, ours).filter((line) => !leftOut.test(line));
+        const here = apart(own, ours);
         if (here.length === 0 && except !== undefined) found.push({ asked, "is the same now": except });
         else if (here.length > 0 && except === undefined) found.push({ asked, "own | ours": here });
       }
@@ -171,6 +172,11 @@ describe.skipIf(program === undefined)(
       expect(await differences(CHANGES)).toEqual([]);
     });
 
+    it("what is out of date or hardly meant is warned of alike", async () => {
+      expect.soft(await differences(WARNINGS_GROUND)).toEqual([]);
+      expect(await differences(WARNINGS)).toEqual([]);
+    });
+
     it("a finalizer without a path is taken by the same kinds", async () => {
       for (const object of objects) {
         const body = { ...object, metadata: { ...object.metadata, finalizers: ["resources-finalizer.example.com"] } };
@@ -193,8 +199,7 @@ describe.skipIf(program === undefined)(
         const trial: Question = { ...making(object), path: `${homeOf(object)}?dryRun=All` };
         await expect.poll(async () => (await servers.both(trial))[0].body, { timeout: 30_000 }).toMatchObject({ kind: object.kind });
         expect.soft(await slipsTakenDifferently(object)).toEqual([]);
-        // ours does not warn of fields that are deprecated or have no effect
-        expect.soft(await differences(withStatus(object), /^\.warnings/)).toEqual([]);
+        expect.soft(await differences(withStatus(object))).toEqual([]);
         expect.soft(await slipsChangedDifferently(object)).toEqual([]);
       }
     });

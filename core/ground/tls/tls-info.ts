@@ -101,7 +101,8 @@ function labels(pem: Buffer): string[] {
   return [...pem.toString("latin1").matchAll(/-----BEGIN ([A-Z0-9 ]+)-----/g)].map((match) => match[1]!);
 }
 
-function checkPair({ cert, key }: KeyPair): void {
+/** @throws TlsError where the key is not that of the certificate, or one of them is none */
+export function checkPair({ cert, key }: KeyPair): void {
   const kinds = labels(cert);
   if (kinds.length === 0) throw new TlsError("tls: failed to find any PEM data in certificate input");
   if (!kinds.includes("CERTIFICATE")) {

@@ -24,7 +24,7 @@ function prune(schema: Json, value: unknown, path: string, unknown: string[], to
     if (isObject(known) && !ours) result[name] = prune(known, one, inner, unknown, false);
     else if (ours || schema["x-kubernetes-preserve-unknown-fields"] === true || rest === true) result[name] = one;
     else if (isObject(rest)) result[name] = prune(rest, one, inner, unknown, false);
-    else unknown.push(`unknown field "${inner}"`);
+    else unknown.push(`unknown field ${JSON.stringify(inner)}`);
   }
   return result;
 }

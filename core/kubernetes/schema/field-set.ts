@@ -83,12 +83,14 @@ function collect(value: unknown, schema: Schema | undefined, holders: boolean, p
     if (names.length === 0) whole();
     for (const name of names) collect(value[name], inner(name), holders, join(path, `f:${name}`), into);
   } else if (schema?.kind === "list" && schema.list !== "atomic" && Array.isArray(value)) {
-    for (const one of value as unknown[]) {
-      const step = stepTo(one, schema);
+    const steps = value.map((one) => stepTo(one, schema));
+    for (const [index, step] of steps.entries()) {
       if (step === undefined) continue;
       const inner = join(path, step);
       into.add(inner);
-      if (schema.list === "map") collect(one, schema.element(), holders, inner, into);
+      // elements that share a key are owned together, as one whole
+      const shared = holders && steps.indexOf(step) !== steps.lastIndexOf(step);
+      if (schema.list === "map" && !shared) collect(value[index], schema.element(), holders, inner, into);
     }
   } else {
     whole();

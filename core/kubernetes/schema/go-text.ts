@@ -25,6 +25,9 @@ export function goSource(value: unknown): string {
   return JSON.stringify(value);
 }
 
+/** With %#v: `[]byte{0x2d, 0xa}` */
+export const goBytes = (bytes: Uint8Array): string => `[]byte{${Array.from(bytes, (byte) => `0x${byte.toString(16)}`).join(", ")}}`;
+
 /** As Go's encoding/json writes it: `<`, `>` and `&` escaped. */
 export function goJson(value: unknown, indent = ""): string {
   const text = indent === "" ? JSON.stringify(value) : JSON.stringify(value, undefined, indent);

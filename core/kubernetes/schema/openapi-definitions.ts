@@ -155,8 +155,7 @@ function kindsOf(name: string): Gvk[] {
   const resource = RESOURCES.find((one) => (one.kind === short || one.listKind === short) && messageOf(apiVersionOf(one), short)?.name === name);
   if (resource !== undefined) return [{ group: resource.group, version: resource.version, kind: short }];
   if (name === "autoscaling.Scale") return [{ group: "autoscaling", version: "v1", kind: "Scale" }];
-  if (name === "policy.Eviction") return [{ group: "policy", version: "v1", kind: "Eviction" }];
-  return name === "core.Binding" ? [{ group: "", version: "v1", kind: "Binding" }] : [];
+  return name === "policy.Eviction" ? [{ group: "policy", version: "v1", kind: "Eviction" }] : [];
 }
 
 export function apiVersionOf(gv: { group: string; version: string }): string {

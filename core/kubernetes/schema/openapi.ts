@@ -123,7 +123,7 @@ const INFO = { title: "Kubernetes", version: "v1" };
 export function openapiV2Json(crds: readonly KubeObject[]): Json {
   const definitions = new Definitions({ prefix: "#/definitions/", three: false });
   const paths = new Paths(false);
-  for (const name of ["meta.Status", "meta.DeleteOptions", "autoscaling.Scale", "policy.Eviction", "core.Binding"]) definitions.message(name);
+  for (const name of ["meta.Status", "meta.DeleteOptions", "autoscaling.Scale", "policy.Eviction"]) definitions.message(name);
   for (const kind of served(definitions, crds)) paths.add(kind, definitions.dialect.prefix);
   return { swagger: "2.0", info: INFO, paths: paths.paths, definitions: definitions.made };
 }

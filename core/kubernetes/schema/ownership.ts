@@ -34,8 +34,10 @@ const SERVER_OWNED = [
   ),
 ];
 
-function ownable(set: FieldSet): FieldSet {
-  return set.filter((path) => path !== "f:metadata" && !SERVER_OWNED.some((owned) => path === owned || path.startsWith(`${owned}\u0001`)));
+function ownable(set: FieldSet, { kind }: KubeObject): FieldSet {
+  // what was asked for stays as it is
+  const fixed = kind === "CertificateSigningRequest" ? [...SERVER_OWNED, "f:spec"] : SERVER_OWNED;
+  return set.filter((path) => path !== "f:metadata" && !fixed.some((owned) => path === owned || path.startsWith(`${owned}\u0001`)));
 }
 
 function ownersOf(object: KubeObject | undefined): Owner[] {
@@ -89,7 +91,7 @@ function changed(before: KubeObject | undefined, after: KubeObject, schema: Sche
     if (isContainer(path, all)) return false;
     return !isDeepStrictEqual(value, was);
   });
-  return { now: ownable(now), gone: old.minus(all) };
+  return { now: ownable(now, after), gone: old.minus(all) };
 }
 
 function isContainer(path: string, set: FieldSet): boolean {
@@ -207,7 +209,7 @@ export function serverSideApply(
     tracked ? live : { ...live, metadata: { ...live.metadata, managedFields: trackUpdate(undefined, live, BEFORE_FIRST_APPLY, "Update", "", now, schema) } },
   );
   const mine = owners.find((owner) => isThe(owner.entry, manager, "Apply", subresource, applied.apiVersion));
-  const wanted = ownable(fieldsIn(wish, schema, false));
+  const wanted = ownable(fieldsIn(wish, schema, false), applied);
   const leaves = wanted.filter((path) => !isContainer(path, wanted));
   const object = structuredClone(overlay(live, wish, schema)) as KubeObject;
   // by what comes of it: `strategy: {}` changes nothing of a strategy that is there

@@ -212,7 +212,7 @@ class Reading {
       const field = fields.get(name);
       if (field === undefined) {
         const names = (name === "apiVersion" || name === "kind") && (path === "" || WHOLE_OBJECTS.has(message.name));
-        if (!names) this.unknown.push(`unknown field "${inner}"`);
+        if (!names) this.unknown.push(`unknown field ${JSON.stringify(inner)}`);
       } else if (one !== null) {
         into[name] = this.value(owner, field.type, one, inner);
       }

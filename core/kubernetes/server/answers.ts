@@ -13,6 +13,7 @@ import { INITIAL_EVENTS_END } from "./reads.ts";
 import { accepted, type Accepts, PROTOBUF } from "./request.ts";
 import { groupVersion, type ServedType } from "./served-type.ts";
 import { type TableForm, tableOf } from "./table.ts";
+import { warningValues } from "./warnings/header.ts";
 
 /** How the events of a watch are written. */
 export interface WatchForm {
@@ -142,7 +143,7 @@ function notAcceptable(): ApiError {
 }
 
 function warningHeaders(warnings: readonly string[]): Record<string, string[]> {
-  return warnings.length === 0 ? {} : { Warning: warnings.map((text) => `299 - "${text.replace(/["\\]/g, "\\$&")}"`) };
+  return warnings.length === 0 ? {} : { Warning: warningValues(warnings) };
 }
 
 function send(response: ServerResponse, code: number, content: string, bytes: Buffer, headers: Readonly<Record<string, string | string[]>> = {}): void {

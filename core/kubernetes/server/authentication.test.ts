@@ -42,7 +42,11 @@ function request(headers: Record<string, string>, certificate?: { readonly name:
 describe("who sends a request", () => {
   it("is told by his certificate, his token or nothing", async () => {
     const who = new Authentication(plain);
-    expect(await who.user(request({}, { name: "bob", authority: "AA" }))).toEqual({ name: "bob", groups: ["devs", "system:authenticated"] });
+    expect(await who.user(request({}, { name: "bob", authority: "AA" }))).toEqual({
+      name: "bob",
+      groups: ["devs", "system:authenticated"],
+      extra: { "authentication.kubernetes.io/credential-id": ["X509SHA256=leaf"] },
+    });
     expect(await who.user(request({ authorization: "Bearer sekret" }))).toMatchObject({ name: "jane" });
     expect(await who.user(request({}))).toMatchObject({ name: "system:anonymous" });
   });

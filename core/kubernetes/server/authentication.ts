@@ -37,6 +37,8 @@ const BOOTSTRAP = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 
 interface Presented {
   readonly subject: Parameters<typeof certificateUser>[0];
+  /** SHA-256, in node's form */
+  readonly fingerprint: string;
   /** of the authority at the end of its chain; "" where it was not verified */
   readonly authority: string;
 }
@@ -57,7 +59,7 @@ export class Authentication {
       if (user !== undefined) return user;
     }
     if (certificate !== undefined && options.authorities.has(certificate.authority)) {
-      const user = certificateUser(certificate.subject);
+      const user = certificateUser(certificate.subject, certificate.fingerprint);
       by("client certificate");
       if (user !== undefined) return user;
     }
@@ -109,7 +111,11 @@ export class Authentication {
       let last = leaf;
       while (last.issuerCertificate !== undefined && last.issuerCertificate !== last && last.issuerCertificate.fingerprint256 !== last.fingerprint256)
         last = last.issuerCertificate;
-      found = { subject: leaf.subject as unknown as Presented["subject"], authority: socket.authorized ? last.fingerprint256 : "" };
+      found = {
+        subject: leaf.subject as unknown as Presented["subject"],
+        fingerprint: leaf.fingerprint256,
+        authority: socket.authorized ? last.fingerprint256 : "",
+      };
     }
     this.presented.set(socket, found);
     return found;

@@ -214,6 +214,10 @@ export class Handler {
       await this.components(call);
       return;
     }
+    if (info.group === "" && info.version === "v1" && info.plural === "bindings") {
+      await this.subresources.bindings(call);
+      return;
+    }
     const resource = this.found(call);
     const { type, reads, writes } = resource;
     if (info.subresource !== "") {

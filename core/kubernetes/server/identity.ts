@@ -17,9 +17,13 @@ export const ANONYMOUS: User = { name: "system:anonymous", groups: ["system:unau
 const MASTERS = "system:masters";
 
 /** @param subject of a certificate that was verified, as node gives it: fields that come twice are arrays */
-export function certificateUser(subject: { readonly CN?: string | string[] | undefined; readonly O?: string | string[] | undefined }): User | undefined {
+export function certificateUser(
+  subject: { readonly CN?: string | string[] | undefined; readonly O?: string | string[] | undefined },
+  fingerprint: string,
+): User | undefined {
   const name = [subject.CN ?? []].flat()[0] ?? "";
-  return name === "" ? undefined : { name, groups: [...[subject.O ?? []].flat(), "system:authenticated"] };
+  const extra = { "authentication.kubernetes.io/credential-id": [`X509SHA256=${fingerprint.replaceAll(":", "").toLowerCase()}`] };
+  return name === "" ? undefined : { name, groups: [...[subject.O ?? []].flat(), "system:authenticated"], extra };
 }
 
 /** --token-auth-file: `token,user,uid,"group1,group2"` lines. @throws Error */

@@ -4,6 +4,7 @@ import { age, humanDuration } from "../schema/durations.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "./kube-object.ts";
 import { labelSelectorText, selectorOf } from "./selectors.ts";
 import { AGE, type Column, NAME } from "./columns.ts";
+import { requestState } from "./signing-requests.ts";
 
 const NONE = "<none>";
 const UNKNOWN = "<unknown>";
@@ -128,12 +129,6 @@ const quotaUse =
       .map(([name, hard]) => `${name}: ${String((at(quota, "status.used") as JsonMap | undefined)?.[name] ?? 0)}/${String(hard)}`)
       .sort()
       .join(", ");
-
-function requestState(request: KubeObject): string {
-  const has = (type: string): boolean => maps(request, "status.conditions").some((one) => one["type"] === type);
-  const decision = ["Denied", "Approved"].find(has) ?? "Pending";
-  return `${decision}${has("Failed") ? ",Failed" : ""}${textAt(request, "status.certificate") === "" ? "" : ",Issued"}`;
-}
 
 function availability(service: KubeObject): string {
   const found = maps(service, "status.conditions").find((one) => one["type"] === "Available");
@@ -525,7 +520,7 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     text("SignerName", "spec.signerName"),
     text("Requestor", "spec.username", ""),
     column("RequestedDuration", (request) =>
-      at(request, "spec.expirationSeconds") === undefined ? NONE : humanDuration(numberAt(request, "spec.expirationSeconds", 0) * 1000),
+      at(request, "spec.expirationSeconds") === undefined ? NONE : humanDuration(numberAt(request, "spec.expirationSeconds", 0)),
     ),
     column("Condition", requestState),
   ],

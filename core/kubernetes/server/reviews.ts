@@ -2,16 +2,18 @@
  * Questions about who may do what, and about who one is (authorization.k8s.io, authentication.k8s.io): they are answered and stored
  * nowhere. Kubernetes' pkg/registry/authorization and pkg/registry/authentication.
  */
+import type { Clock } from "../../ground/platform/clock.ts";
 import { badRequest, internal } from "./api-error.ts";
 import type { Authentication } from "./authentication.ts";
 import { type Attributes, type Authorize, type Rules, type User } from "./identity.ts";
-import { isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
+import { isMap, type JsonMap, listAt, textAt, timeText } from "./kube-object.ts";
 
 export interface ReviewsOptions {
   readonly authorize: Authorize;
   /** undefined: the authorizer does not go by rules */
   readonly rules: ((user: User, namespace: string) => Promise<Rules>) | undefined;
   readonly authentication: Authentication;
+  readonly clock: Pick<Clock, "now">;
 }
 
 const AUTHORIZATION = "authorization.k8s.io/v1";
@@ -46,7 +48,7 @@ export class Reviews {
       case "selfsubjectrulesreviews":
         return review("SelfSubjectRulesReview", AUTHORIZATION, await this.rules(user, textAt(body, "spec.namespace")));
       case "selfsubjectreviews":
-        return { ...review("SelfSubjectReview", AUTHENTICATION, { userInfo: userInfo(user) }) };
+        return review("SelfSubjectReview", AUTHENTICATION, { userInfo: userInfo(user) }, { creationTimestamp: timeText(this.options.clock.now()) });
       case "tokenreviews":
         return review("TokenReview", AUTHENTICATION, await this.token(body));
       default:

@@ -7,8 +7,15 @@ import { isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
 export const SIGNING_REQUESTS = "certificatesigningrequests.certificates.k8s.io";
 
 /** @throws Error where there is none */
-export function requestIn(object: KubeObject): ReadRequest {
+export function requestIn(object: JsonMap): ReadRequest {
   return requestOfPem(Buffer.from(textAt(object, "spec.request"), "base64").toString());
+}
+
+/** "Pending", "Approved,Issued" */
+export function requestState(request: JsonMap): string {
+  const has = (type: string): boolean => listAt(request, "status.conditions").some((one) => textAt(one, "type") === type);
+  const decision = ["Denied", "Approved"].find(has) ?? "Pending";
+  return `${decision}${has("Failed") ? ",Failed" : ""}${textAt(request, "status.certificate") === "" ? "" : ",Issued"}`;
 }
 
 /** The path `approval` changes the conditions and no more; `status` all but what was decided there. */

@@ -65,7 +65,15 @@ const pods: Strategy = {
     }
     tolerateSilence(pod);
     if (Number(spec["terminationGracePeriodSeconds"]) < 0) spec["terminationGracePeriodSeconds"] = 1;
-    pod["status"] = { phase: "Pending", qosClass: qosClass(pod) };
+    const gated = {
+      type: "PodScheduled",
+      status: "False",
+      lastProbeTime: null,
+      lastTransitionTime: pod.metadata.creationTimestamp,
+      reason: "SchedulingGated",
+      message: "Scheduling is blocked due to non-empty scheduling gates",
+    };
+    pod["status"] = { phase: "Pending", qosClass: qosClass(pod), ...(listAt(spec, "schedulingGates").length > 0 && { conditions: [gated] }) };
   },
 };
 
@@ -216,7 +224,10 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
   "customresourcedefinitions.apiextensions.k8s.io": definitions,
 };
 
-/** Kinds whose metadata.generation counts changes of the spec; a deployment's counts its annotations too, which its replica sets take over. */
+/** Metadata that act: replica sets take over a deployment's annotations, and a slice's labels say whose it is. */
+const ALSO_COUNTED: Readonly<Record<string, "annotations" | "labels">> = { "deployments.apps": "annotations", "endpointslices.discovery.k8s.io": "labels" };
+
+/** Kinds whose metadata.generation counts changes of the spec. */
 function isCounted(type: ServedType): boolean {
   return (
     type.custom ||
@@ -289,8 +300,7 @@ export function keepOtherParts(type: ServedType, object: KubeObject, old: KubeOb
 /** What follows from a change of the object itself. */
 export function beforeUpdate(type: ServedType, object: KubeObject, old: KubeObject): void {
   STRATEGIES[typeName(type)]?.update?.(object, old);
-  const changed =
-    !sameJson(content(object), content(old)) ||
-    (typeName(type) === "deployments.apps" && !sameJson(object.metadata.annotations ?? {}, old.metadata.annotations ?? {}));
+  const also = ALSO_COUNTED[typeName(type)];
+  const changed = !sameJson(content(object), content(old)) || (also !== undefined && !sameJson(object.metadata[also] ?? {}, old.metadata[also] ?? {}));
   if (isCounted(type) && changed) object.metadata.generation = (old.metadata.generation ?? 0) + 1;
 }

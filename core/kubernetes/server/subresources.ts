@@ -3,7 +3,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, methodNotAllowed, noSuchResource, notFound } from "./api-error.ts";
 import { type Answers, sendText } from "./answers.ts";
 import type { Api, Resource } from "./api.ts";
-import { bound } from "./binding.ts";
+import { bind } from "./binding.ts";
 import { parsePatch, patchTypeOf, readBody } from "./body.ts";
 import { type Call, objectOf, writeContext } from "./call.ts";
 import { deleteOptions } from "./delete-options.ts";
@@ -63,8 +63,7 @@ export class Subresources {
       case "binding": {
         const binding = await objectOf(call, kinds, known);
         if (textAt(binding, "metadata.name") !== name) throw badRequest("name in URL does not match name in Binding object");
-        const node = textAt(binding, "target.name");
-        await writes.change(namespace, name, "binding", writeContext(call), (pod) => bound(pod, node, this.options.now()));
+        await bind(writes, namespace, binding, writeContext(call), this.options.now());
         await answers.plain(call, 201, DONE);
         return;
       }
@@ -91,6 +90,19 @@ export class Subresources {
         // dialled first, as a real one does: who forgets to upgrade learns of a kubelet that is away all the same
         await this.options.kubelets.pass(await this.place(call, await reads.get(namespace, name)), response);
     }
+  }
+
+  /** The older path of a pod's binding, to which `kubectl create -f` sends one. @throws ApiError */
+  async bindings(call: Call): Promise<void> {
+    const { answers, api, kinds } = this.options;
+    const { verb, namespace, name } = call.info;
+    if (namespace === "" || name !== "") throw noSuchResource();
+    if (verb !== "create") throw methodNotAllowed();
+    const binding = await objectOf(call, kinds, { kind: "Binding" });
+    // as of every object that is made at such a path
+    if (isMap(binding["metadata"])) delete binding["metadata"]["uid"];
+    await bind(api.named("", "pods")!.writes, namespace, binding, writeContext(call), this.options.now());
+    await answers.plain(call, 201, DONE);
   }
 
   /** A client that asks for another protocol. @throws ApiError */

@@ -15,6 +15,7 @@ import { afterRead, beforeCreate, beforeUpdate, keepOtherParts, withoutStatus } 
 import type { Write } from "./admission/write.ts";
 import type { User } from "./identity.ts";
 import { keepDecisions, SIGNING_REQUESTS } from "./signing-requests.ts";
+import { warningsOf } from "./warnings/index.ts";
 
 /** How one request wants its write. */
 export interface WriteContext {
@@ -95,6 +96,7 @@ export class Writes {
     const write: Write = { operation: "CREATE", type: this.type, subresource: "", object, old: undefined, context };
     await this.around.admission.mutate(write);
     this.judge(object, this.around.kinds.validate(object, this.type.schema));
+    this.advise(write);
     await this.around.admission.validate(write);
     if (!context.dryRun) return this.store.create(object);
     if ((await this.store.get(metadata.namespace ?? "", metadata.name!)) !== undefined)
@@ -149,6 +151,7 @@ export class Writes {
         // these change a pod as nobody else may, and nothing else of it
         ...(subresource === "binding" || subresource === "ephemeralcontainers" ? [] : this.around.kinds.validateUpdate(next, this.withDefaults(current))),
       ]);
+      this.advise(write);
       await this.around.admission.validate(write);
       if (this.isGone(next) && !context.dryRun) {
         const { resourceVersion } = (await this.store.delete(namespace, name, () => undefined, current)).metadata;
@@ -159,6 +162,12 @@ export class Writes {
       const written = await this.writeAt(namespace, name, current.metadata.resourceVersion, next, current);
       if (written !== undefined) return written;
     }
+  }
+
+  /** Controllers of this process would not listen. */
+  private advise({ object, old, subresource, context }: Write): void {
+    if (context.user === undefined || !["", "scale"].includes(subresource)) return;
+    for (const text of warningsOf(this.type, object, old)) context.warn(text);
   }
 
   /** What was stored before a field had a default is not changed by getting it. */

@@ -23,7 +23,7 @@ const selector = { app: "x" };
 const dns = (more: Json): Json[] => ["TCP", "UDP"].map((protocol) => ({ name: protocol.toLowerCase(), port: 53, protocol, ...more }));
 
 const OF_SERVICES: readonly Question[] = [
-  ...[8080, 32768, 30001, 30001].map((nodePort, index) => make(SERVICES, `fixed-${index}`, { type: "NodePort", ports: [https, { ...http, nodePort }] })),
+  ...[8080, 32000, 30001, 30001].map((nodePort, index) => make(SERVICES, `fixed-${index}`, { type: "NodePort", ports: [https, { ...http, nodePort }] })),
   make(SERVICES, "twice", { type: "NodePort", ports: [http, https].map((port) => ({ ...port, nodePort: 30002 })) }),
   make(SERVICES, "dns", { type: "NodePort", ports: dns({ nodePort: 30053 }) }),
   make(SERVICES, "headless", { type: "NodePort", clusterIP: "None", ports: [http] }),
@@ -103,6 +103,30 @@ const OF_PODS: readonly Question[] = [
   }),
 ];
 
+const BINDINGS = `/api/v1${SPACE}/bindings`;
+const binding = (name: string, target: Json, metadata: Json = {}): Question => ({
+  method: "POST",
+  path: BINDINGS,
+  body: { metadata: { name, ...metadata }, target },
+});
+const node = { kind: "Node", name: "spare" };
+
+const OF_BINDINGS: readonly Question[] = [
+  make(PODS, "gated", { containers, schedulingGates: [{ name: "example.com/wait" }] }),
+  { method: "POST", path: PODS, body: { metadata: { name: "leaving", finalizers: ["example.com/hold"] }, spec: { containers } } },
+  { method: "DELETE", path: `${PODS}/leaving` },
+  ...["gated", "leaving", "absent"].map((name) => binding(name, node)),
+  ...[{}, { kind: "Pod" }, { kind: "node", name: "spare" }].map((target) => binding("plain", target)),
+  ...[`${PODS}/plain/binding`, `${BINDINGS}?dryRun=All`].map((path) => ({ ...binding("plain", node, { uid: "00000000-0000-4000-8000-000000000000" }), path })),
+  ...["first", "second"].map((by) => binding("plain", node, { annotations: { by } })),
+  ...[`${PODS}/plain`, BINDINGS, `${BINDINGS}/plain`, "/api/v1/bindings"].map((path): Question => ({ method: "GET", path })),
+];
+
+const OF_REQUESTS: readonly Question[] = [
+  make("/apis/certificates.k8s.io/v1/certificatesigningrequests", "none", { signerName: "example.com/own", usages: ["any"], request: "bm90IG9uZQ==" }),
+  { method: "POST", path: "/apis/authentication.k8s.io/v1/selfsubjectreviews", body: {} },
+];
+
 export const CHANGES_GROUND: readonly Question[] = [
   make("/api/v1/namespaces", "changes", {}),
   { method: "POST", path: `/api/v1${SPACE}/serviceaccounts`, body: { metadata: { name: "default" } } },
@@ -113,4 +137,4 @@ export const CHANGES_GROUND: readonly Question[] = [
   })),
 ];
 
-export const CHANGES: readonly Question[] = [...OF_SERVICES, ...OF_JOBS, ...OF_PODS, ...OF_CLAIMS];
+export const CHANGES: readonly Question[] = [...OF_SERVICES, ...OF_JOBS, ...OF_PODS, ...OF_BINDINGS, ...OF_REQUESTS, ...OF_CLAIMS];

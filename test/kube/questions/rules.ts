@@ -147,7 +147,7 @@ const capacity = { capacity: { storage: "1Gi" } };
 
 const MADE: readonly Question[] = [
   ...all(`${SHOP}/pods`, PODS),
-  trying(`${SHOP}/pods`, { spec: { containers: [c], schedulingGates: [{ name: "a" }] } }, "no condition says that a pod waits behind a gate"),
+  trying(`${SHOP}/pods`, { spec: { containers: [c], schedulingGates: [{ name: "a" }] } }),
   ...["deployments", "replicasets", "statefulsets"].flatMap((plural) => all(`${APPS}/${plural}`, SELECTIONS)),
   ...all(`${APPS}/daemonsets`, SELECTIONS),
   ...["deployments", "daemonsets", "replicasets"].flatMap((plural) => all(`${APPS}/${plural}`, [{}, { selector: {} }])),

@@ -11,10 +11,13 @@ export interface Slip {
 /** Slips that the two servers take differently, and why. */
 export const TAKEN_DIFFERENTLY: readonly (readonly [what: RegExp, why: string])[] = [
   [/^StatefulSet spec( |\.template|\.volumeClaimTemplates)/, "ours refuses a wrong template at once; Kubernetes 1.32 stores it"],
-  [/(protocol|volumeMode) = ""$/, "ours takes an empty text for one that is left out, and fills in the default"],
+  [/(protocol|volumeMode|scope|(failure|match|reinvocation)Policy) = ""$/, "ours takes an empty text for one that is left out, and fills in the default"],
   [/^CustomResourceDefinition spec(\.names(\.kind)?|\.versions(\[0\](\.name|\.storage)?)?)? /, "Kubernetes also names what follows from the slip"],
   [/^(Job|Pod) metadata\.name = "Not/, "Kubernetes also names what is called after the object"],
   [/^LimitRange (metadata\.name|spec\.limits\[0\]\.min\.cpu = 1)/, "ours asks for a name, and does not compare a ratio with its bounds"],
+  [/^CertificateSigningRequest spec /, "ours reads the request once the other fields are right"],
+  [/clientConfig\.service\.name(space)? (left out|= "")/, "Kubernetes asks for the name where the namespace is missing, and the other way round"],
+  [/matchConditions\[0\]\.expression = "./, "ours compiles a condition when it is first needed"],
   [/^Service spec\.ports = \[\{/, "ours gives out ports of nodes before it looks at the rules"],
   [/^StorageClass allowedTopologies\[0\](\.matchLabelExpressions)? (left out|= (null|\{\}|\[\])$)/, "Kubernetes calls an empty term a duplicate"],
 ];

@@ -1,23 +1,19 @@
-/** The rules of what extends a cluster: webhooks, runtime classes, other servers, requests for certificates. */
+/** The rules of what extends a cluster: runtime classes, other servers, requests for certificates. */
 import type { KubeObject } from "../object.ts";
-import { type Findings, items, part } from "./findings.ts";
+import { type Findings, items, part, texts, validateLabels } from "./findings.ts";
+import { toleration } from "./pod.ts";
 
-export function webhooks(findings: Findings, object: KubeObject): void {
-  for (const [index, hook] of items(object["webhooks"]).entries()) {
-    const path = `webhooks[${index}]`;
-    const name = String(hook["name"] ?? "");
-    if (name === "") findings.required(`${path}.name`);
-    else if (name.split(".").length < 3) findings.invalid(`${path}.name`, name, "should be a domain with at least three segments separated by dots");
-    findings.oneOf(`${path}.failurePolicy`, hook["failurePolicy"], ["Fail", "Ignore"]);
-    if (hook["sideEffects"] === undefined || hook["sideEffects"] === null) findings.required(`${path}.sideEffects`, "must specify one of None, NoneOnDryRun");
-    else findings.oneOf(`${path}.sideEffects`, hook["sideEffects"], ["None", "NoneOnDryRun"]);
-    const { url, service } = part(hook, "clientConfig");
-    if ((url === undefined) === (service === undefined)) findings.required(`${path}.clientConfig`, "exactly one of url or service is required");
-    else if (typeof url === "string" && !url.startsWith("https://"))
-      findings.invalid(`${path}.clientConfig.url`, url.split(":")[0], "'https' is the only allowed URL scheme; desired format: https://host[/path]");
-    if (!Array.isArray(hook["admissionReviewVersions"]) || hook["admissionReviewVersions"].length === 0)
-      findings.required(`${path}.admissionReviewVersions`, "must specify one of v1, v1beta1");
-  }
+const USAGES = [
+  ...["any", "cert sign", "client auth", "code signing", "content commitment", "crl sign", "data encipherment", "decipher only", "digital signature"],
+  ...["email protection", "encipher only", "ipsec end system", "ipsec tunnel", "ipsec user", "key agreement", "key encipherment", "microsoft sgc"],
+  ...["netscape sgc", "ocsp signing", "s/mime", "server auth", "signing", "timestamping"],
+];
+
+export function runtimeClass(findings: Findings, object: KubeObject): void {
+  const scheduling = part(object, "scheduling");
+  findings.name("handler", object["handler"], "label");
+  validateLabels(findings, "scheduling.nodeSelector", scheduling["nodeSelector"]);
+  for (const [index, one] of items(scheduling["tolerations"]).entries()) toleration(findings, `scheduling.tolerations[${index}]`, one);
 }
 
 export function apiService(findings: Findings, object: KubeObject): void {
@@ -28,8 +24,11 @@ export function apiService(findings: Findings, object: KubeObject): void {
 }
 
 export function signingRequest(findings: Findings, object: KubeObject): void {
-  const { usages, signerName = "", expirationSeconds } = part(object, "spec");
-  if (!Array.isArray(usages) || usages.length === 0) findings.required("spec.usages");
+  const { signerName = "", expirationSeconds } = part(object, "spec");
+  const usages = texts(part(object, "spec")["usages"]);
+  if (usages.length === 0) findings.required("spec.usages");
+  for (const [index, usage] of usages.entries()) findings.mustBe(`spec.usages[${index}]`, usage, USAGES);
+  findings.distinct(usages, (index) => `spec.usages[${index}]`);
   if (signerName === "") findings.required("spec.signerName");
   else if (String(signerName).split("/").length !== 2)
     findings.invalid("spec.signerName", signerName, "must be a fully qualified domain and path of the form 'example.com/signer-name'");

@@ -19,7 +19,8 @@ import { pod } from "./pod.ts";
 import { Printed } from "./printed.ts";
 import { attachment, capacity, driver, driversOfNode, storageClass, validateClaimSpec, volume } from "./storage.ts";
 import { autoscaler, cronJob, job, replicationController, workload } from "./workloads.ts";
-import { apiService, signingRequest, webhooks } from "./extensions.ts";
+import { apiService, runtimeClass, signingRequest } from "./extensions.ts";
+import { webhooks } from "./webhooks.ts";
 
 export { validateUpdate } from "./update.ts";
 
@@ -60,7 +61,7 @@ const RULES: Readonly<Record<string, (findings: Findings, object: KubeObject) =>
   CustomResourceDefinition: definition,
   MutatingWebhookConfiguration: webhooks,
   ValidatingWebhookConfiguration: webhooks,
-  RuntimeClass: (findings, object) => findings.label("handler", object["handler"]),
+  RuntimeClass: runtimeClass,
   APIService: apiService,
   CertificateSigningRequest: signingRequest,
   Lease: (findings, object) => {

@@ -8,7 +8,7 @@ import { validateNodeSelector, validateSelector } from "./selectors.ts";
 
 export const EFFECTS = ["NoSchedule", "PreferNoSchedule", "NoExecute"];
 
-function toleration(findings: Findings, where: string, one: Json): void {
+export function toleration(findings: Findings, where: string, one: Json): void {
   const { operator, value, effect = "" } = one;
   if (!missing(one, "key")) qualified(findings, `${where}.key`, one["key"]);
   else if (operator !== "Exists")

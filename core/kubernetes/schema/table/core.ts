@@ -383,6 +383,7 @@ export const apis: readonly Api[] = [
     at: 1,
     messages: [...core, ...corePod, ...coreContainer, ...coreVolume],
     resources: resourcesOf("", "v1", {
+      Binding: { prefix: "", verbs: ["create"] },
       ComponentStatus: { short: ["cs"], cluster: true, prefix: "", verbs: ["get", "list"] },
       ConfigMap: { short: ["cm"] },
       Endpoints: { plural: "endpoints", short: ["ep"], prefix: "services/endpoints" },

@@ -5,6 +5,7 @@
 import { subjectOf } from "../../../ground/tls/requests.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { containersOf } from "../amounts.ts";
+import { goBytes } from "../../schema/go-text.ts";
 import { ApiError, forbidden, invalid, notFound } from "../api-error.ts";
 import { at, isMap, type JsonMap, listAt, textAt } from "../kube-object.ts";
 import { isEvent, typeName } from "../served-type.ts";
@@ -67,6 +68,7 @@ export class StandardAdmission implements Admission {
         username: context.user?.name,
         groups: context.user?.groups,
         ...(context.user?.uid !== undefined && { uid: context.user.uid }),
+        ...(context.user?.extra !== undefined && { extra: context.user.extra }),
       };
     }
     if (ways.plugins.has("MutatingAdmissionWebhook")) for (const name of await askWebhooks("mutating", write, ways)) ways.changed(`webhook ${name}`);
@@ -123,7 +125,8 @@ export class StandardAdmission implements Admission {
     try {
       groups = subjectOf(requestIn(object).subject).organizations;
     } catch (error) {
-      throw forbidden(type, name, `failed to parse CSR: ${(error as Error).message}`);
+      const message = `Invalid value: ${goBytes(Buffer.from(textAt(object, "spec.request"), "base64"))}: ${(error as Error).message}`;
+      throw invalid(type, name, [{ reason: "FieldValueInvalid", message, field: "spec.request" }]);
     }
     if (
       this.ways.plugins.has("CertificateSubjectRestriction") &&

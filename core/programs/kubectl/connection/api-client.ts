@@ -212,7 +212,7 @@ export class ApiClient {
       for (const [name, value] of Object.entries(answer.headers)) this.io.stderr.write(klogLine("I", "round_trippers.go:580", `    ${name}: ${String(value)}`));
     const warnings = answer.headers["warning"];
     for (const [, text] of String(warnings ?? "").matchAll(/299 \S+ "((?:[^"\\]|\\.)*)"/g)) {
-      const plain = text!.replace(/\\(.)/g, "$1");
+      const plain = Buffer.from(text!.replace(/\\(.)/g, "$1"), "latin1").toString();
       if (this.warned.has(plain)) continue;
       this.warned.add(plain);
       this.io.stderr.write(`Warning: ${plain}\n`);

@@ -139,7 +139,8 @@ export function describeContainers(page: Page, title: string, list: readonly Jso
       );
     }
     const devices = mapsAt(container, "volumeDevices").map((one) => `${textAt(one, "devicePath")} from ${textAt(one, "name")}`);
-    if (devices.length > 0) page.line(2, "Devices:");
+    // kubectl says of the devices what it said of the mounts
+    if (devices.length > 0) page.line(2, "Devices:", ...(mounts.length === 0 ? ["<none>"] : []));
     for (const device of devices.sort()) page.line(3, device);
   }
 }

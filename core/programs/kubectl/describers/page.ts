@@ -1,5 +1,6 @@
 /** The page that a describer writes: lines of cells, indented by levels, and the parts that nearly all pages have (kubectl pkg/describe). */
 import { humanDuration } from "../../../kubernetes/schema/durations.ts";
+import { MIRROR } from "../../../kubernetes/schema/object.ts";
 import { pathOf } from "../connection/discovery.ts";
 import type { Info } from "../objects/infos.ts";
 import { byText, isObject, mapsAt, textAt, textOf } from "../objects/json.ts";
@@ -96,7 +97,7 @@ export class Page {
     if (!session.flags.bool("show-events")) return;
     const events = await session.discovery.resolve("events");
     // kubelets name their node by its name, where controllers have its uid; a static pod is known by its hash
-    const uid = object.metadata.annotations?.["kubernetes.io/config.mirror"] ?? textAt(object, "metadata.uid");
+    const uid = object.metadata.annotations?.[MIRROR] ?? textAt(object, "metadata.uid");
     const uids = mapping.kind === "Node" ? [uid, name] : [uid];
     const selector = [`involvedObject.name=${name}`, `involvedObject.namespace=${namespace}`, `involvedObject.kind=${mapping.kind}`].join(",");
     const found = mapsAt(await session.client.get(pathOf(events, namespace), { query: { fieldSelector: selector, limit: "500" } }), "items").filter(

@@ -8,6 +8,7 @@ import { type Describer, Page } from "../describers/page.ts";
 import { describePod } from "../describers/pod.ts";
 import { describeBudget, describeNetworkPolicy, describePriorityClass } from "../describers/policies.ts";
 import { describeEndpoints, describeIngress, describeIngressClass, describeService, describeSlice } from "../describers/service.ts";
+import { describeSigningRequest } from "../describers/signing-request.ts";
 import { describeClaim, describeDriversOfNode, describeStorageClass, describeVolume } from "../describers/storage.ts";
 import { describeAutoscaler, describeDaemonSet, describeDeployment, describeReplicaSet, describeStatefulSet } from "../describers/workloads.ts";
 import { isReason, KubectlError, throwAll } from "../failures.ts";
@@ -20,12 +21,14 @@ import { ALL_NAMESPACES_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
 
 const ACRONYMS = new Set(["API", "URL", "UID", "OSB", "GUID"]);
 
-/** "creationTimestamp" as "Creation Timestamp", "apiVersion" as "API Version". */
+/** "creationTimestamp" as "Creation Timestamp", "apiVersion" as "API Version", "max-age" as "Max - Age". */
 function heading(name: string): string {
-  if (!/^[a-zA-Z]+$/.test(name)) return name;
+  if (!/^[a-zA-Z-]+$/.test(name)) return name;
   const words = name
     .replace(/([a-z])([A-Z])/g, "$1 $2")
     .replace(/([A-Z])([A-Z][a-z])/g, "$1 $2")
+    .replace(/-+/g, " $& ")
+    .trim()
     .split(" ");
   return words.map((word) => (ACRONYMS.has(word.toUpperCase()) ? word.toUpperCase() : word[0]!.toUpperCase() + word.slice(1))).join(" ");
 }
@@ -75,6 +78,7 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   "EndpointSlice.discovery.k8s.io": describeSlice,
   "Ingress.networking.k8s.io": describeIngress,
   "IngressClass.networking.k8s.io": describeIngressClass,
+  "CertificateSigningRequest.certificates.k8s.io": describeSigningRequest,
   "Role.rbac.authorization.k8s.io": describeRole,
   "ClusterRole.rbac.authorization.k8s.io": describeRole,
   "RoleBinding.rbac.authorization.k8s.io": describeBinding,

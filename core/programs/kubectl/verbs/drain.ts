@@ -1,6 +1,7 @@
 /** `kubectl drain`: which pods may be driven off a node, and driving them off. */
 import { setTimeout as pause } from "node:timers/promises";
 import { formatDuration } from "../../go/duration.ts";
+import { MIRROR } from "../../../kubernetes/schema/object.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { Exit, isReason, KubectlError, StatusError } from "../failures.ts";
@@ -17,7 +18,7 @@ import { cordon } from "./nodes.ts";
 const REFUSED_MS = 5000;
 
 const ownerOf = (pod: KubeObject): string | undefined => pod.metadata.ownerReferences?.find(({ controller }) => controller === true)?.kind;
-const isMirror = (pod: KubeObject): boolean => pod.metadata.annotations?.["kubernetes.io/config.mirror"] !== undefined;
+const isMirror = (pod: KubeObject): boolean => pod.metadata.annotations?.[MIRROR] !== undefined;
 const hasEnded = (pod: KubeObject): boolean => ["Succeeded", "Failed"].includes(textAt(pod, "status.phase"));
 
 /** Pods that stop a drain unless a flag is given; the first that fits counts. */

@@ -1,0 +1,23 @@
+/** Warnings on their way to a client (apiserver pkg/endpoints/filters, warning): each once, and not more than a client's headers hold. */
+const LETTERS_MAX = 4096;
+/** of each, where all are too many */
+const SHORTENED = 256;
+
+/** The values of the header `Warning`. */
+export function warningValues(warnings: readonly string[]): string[] {
+  const all = [...new Set(warnings)].map((text) => Array.from(text));
+  const tooMany = all.reduce((sum, letters) => sum + letters.length, 0) > LETTERS_MAX;
+  const values: string[] = [];
+  let sent = 0;
+  for (const letters of all) {
+    if (sent >= LETTERS_MAX) break;
+    const told = tooMany ? letters.slice(0, SHORTENED) : letters;
+    const text = told.join("");
+    // no header can carry these
+    if (/\p{Cc}/u.test(text)) continue;
+    sent += told.length;
+    // node sends each letter of a header as one byte
+    values.push(Buffer.from(`299 - "${text.replace(/["\\]/g, "\\$&")}"`).toString("latin1"));
+  }
+  return values;
+}

@@ -1,0 +1,112 @@
+/** What a client is told of an object that is taken, but has something out of date or without effect (each strategy's WarningsOnCreate and -Update). */
+import { checkPair, TlsError } from "../../../ground/tls/tls-info.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { at, isMap, listAt, sameJson, textAt } from "../kube-object.ts";
+import { type ServedType, typeName } from "../served-type.ts";
+import { annotationsIn, claimSpec, driversIn, itemsOf, keysIn, labelAdvice, NODE_LABELS, nodeTerm, OLD_DRIVERS, type Warnings } from "./fields.ts";
+import { podWarnings } from "./pod.ts";
+
+/** @param old undefined: the object is new */
+type Warn = (object: KubeObject, old: KubeObject | undefined) => Warnings;
+
+const CLASS_ANNOTATION = { "volume.beta.kubernetes.io/storage-class": 'deprecated since v1.8; use "storageClassName" attribute instead' };
+const STANDARD_FINALIZERS = ["kubernetes", "orphan", "foregroundDeletion"];
+
+const annotated = (object: KubeObject | undefined, key: string): boolean => object?.metadata.annotations?.[key] !== undefined;
+
+function* hostName({ metadata: { name = "" } }: KubeObject, usedIn: string): Warnings {
+  const faults = [...(name.length > 63 ? ["must be no more than 63 characters"] : []), ...(name.includes(".") ? ["must not contain dots"] : [])];
+  if (faults.length > 0)
+    yield `metadata.name: this is used in ${usedIn}, which can result in surprising behavior; a DNS label is recommended: [${faults.join(" ")}]`;
+}
+
+/** Who only labels it is not told again. */
+function template(object: KubeObject, old: KubeObject | undefined, path = "spec.template"): Warnings {
+  return old !== undefined && old.metadata.generation === object.metadata.generation ? [] : podWarnings(at(object, path), path);
+}
+
+function* workload(object: KubeObject, old: KubeObject | undefined, path?: string): Warnings {
+  if (old === undefined) yield* hostName(object, "Pod names and hostnames");
+  yield* template(object, old, path);
+}
+
+function* finalizers({ metadata }: KubeObject, old: KubeObject | undefined): Warnings {
+  const added = (metadata.finalizers ?? []).filter((name) => old?.metadata.finalizers?.includes(name) !== true);
+  for (const name of added.sort()) {
+    const lacking = name.includes(".") ? " including a path (/)" : "";
+    if (!name.includes("/") && !STANDARD_FINALIZERS.includes(name))
+      yield `metadata.finalizers: "${name}": prefer a domain-qualified finalizer name${lacking} to avoid accidental conflicts with other finalizer writers`;
+  }
+}
+
+const WARNINGS: Readonly<Record<string, Warn>> = {
+  pods: (pod, old) => (old === undefined ? [...hostName(pod, "the Pod's hostname"), ...podWarnings(pod, "")] : []),
+  replicationcontrollers: workload,
+  "deployments.apps": workload,
+  "replicasets.apps": workload,
+  "jobs.batch": workload,
+  "cronjobs.batch": (job, old) => workload(job, old, "spec.jobTemplate.spec.template"),
+  "daemonsets.apps": (set, old) => (sameJson(at(set, "spec.template"), at(old, "spec.template")) ? [] : template(set, old)),
+  *"statefulsets.apps"(set, old) {
+    yield* template(set, old);
+    for (const [claim, path] of itemsOf(set, "spec.volumeClaimTemplates", "")) yield* claimSpec(at(claim, "spec"), old === undefined ? path : `${path}.Spec`);
+  },
+  *services(service) {
+    if (annotated(service, "service.kubernetes.io/topology-aware-hints"))
+      yield "annotation service.kubernetes.io/topology-aware-hints is deprecated, please use service.kubernetes.io/topology-mode instead";
+    if (textAt(service, "spec.type") !== "ExternalName") {
+      if (textAt(service, "spec.externalName") !== "") yield 'spec.externalName is ignored when spec.type is not "ExternalName"';
+    } else if (listAt(service, "spec.externalIPs").length > 0) yield 'spec.externalIPs is ignored when spec.type is "ExternalName"';
+  },
+  *"ingresses.networking.k8s.io"(ingress, old) {
+    if (old === undefined && annotated(ingress, "kubernetes.io/ingress.class") && at(ingress, "spec.ingressClassName") === undefined)
+      yield `annotation "kubernetes.io/ingress.class" is deprecated, please use 'spec.ingressClassName' instead`;
+  },
+  "endpointslices.discovery.k8s.io": (slice, old) =>
+    old === undefined && slice["addressType"] === "FQDN" ? ["spec.addressType: FQDN endpoints are deprecated"] : [],
+  secrets(secret) {
+    const data = secret["data"];
+    if (secret["type"] !== "kubernetes.io/tls" || !isMap(data)) return [];
+    const bytes = (name: string): Buffer => Buffer.from(typeof data[name] === "string" ? data[name] : "", "base64");
+    try {
+      checkPair({ cert: bytes("tls.crt"), key: bytes("tls.key") });
+      return [];
+    } catch (error) {
+      if (error instanceof TlsError) return [error.message];
+      throw error;
+    }
+  },
+  *serviceaccounts(account, old) {
+    const key = "kubernetes.io/enforce-mountable-secrets";
+    if (!annotated(old, key))
+      yield* annotationsIn(account, "", { [key]: "deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets" });
+  },
+  nodes: (node) => keysIn(node["spec"], { externalID: "this field is deprecated, and is unused by Kubernetes" }, (field) => `spec.${field}`),
+  persistentvolumeclaims: (claim) => [...annotationsIn(claim, "", CLASS_ANNOTATION), ...claimSpec(claim["spec"], "spec")],
+  *persistentvolumes(volume) {
+    yield* annotationsIn(volume, "", {
+      ...CLASS_ANNOTATION,
+      "volume.beta.kubernetes.io/mount-options": 'deprecated since v1.31; use "mountOptions" attribute instead',
+    });
+    if (textAt(volume, "spec.persistentVolumeReclaimPolicy") === "Recycle")
+      yield "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.";
+    for (const [term, path] of itemsOf(volume, "spec.nodeAffinity.required.nodeSelectorTerms", "")) yield* nodeTerm(term, path);
+    yield* driversIn(volume["spec"], "spec", OLD_DRIVERS);
+  },
+  *"storageclasses.storage.k8s.io"(storageClass) {
+    for (const [expression, path] of itemsOf(storageClass, "allowedTopologies", "").flatMap(([one, here]) => itemsOf(one, "matchLabelExpressions", here))) {
+      const advice = labelAdvice(textAt(expression, "key"));
+      if (advice !== undefined) yield `${path}.key: ${advice}`;
+    }
+  },
+  "csistoragecapacities.storage.k8s.io": (capacity) => [
+    ...nodeTerm(capacity["nodeTopology"], "nodeTopology"),
+    ...keysIn(at(capacity, "nodeTopology.matchLabels"), NODE_LABELS, (key) => `nodeTopology.matchLabels.${key}`),
+  ],
+  "runtimeclasses.node.k8s.io": (runtime) => keysIn(at(runtime, "scheduling.nodeSelector"), NODE_LABELS, () => "scheduling.nodeSelector"),
+};
+
+/** Of an object that keeps the rules. */
+export function warningsOf(type: ServedType, object: KubeObject, old: KubeObject | undefined): Warnings {
+  return type.custom ? finalizers(object, old) : (WARNINGS[typeName(type)]?.(object, old) ?? []);
+}
