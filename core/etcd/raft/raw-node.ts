@@ -51,6 +51,11 @@ export class RawNode {
     return this.raft.id;
   }
 
+  /** Of the entry at `index`, stored or not; undefined where the log does not reach so far, back or forth. */
+  termAt(index: number): number | undefined {
+    return this.raft.log.term(index);
+  }
+
   /**
    * First members of a new cluster: one ConfChangeAddNode entry each, committed at term 1, as etcd's members all write them.
    * @throws RaftError "raft.bootstrap_refused" without peers or when storage holds something

@@ -98,6 +98,8 @@ export interface RunningMember {
   readonly member: Member;
   readonly standing: Standing;
   readonly state: MemberState;
+  /** to look at only */
+  readonly raft: Pick<RawNode, "basicStatus" | "termAt">;
   /** answers everything on the peer URLs */
   handlePeer(request: IncomingMessage, response: ServerResponse): void;
 }
@@ -404,6 +406,7 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
     member,
     standing,
     state,
+    raft: node,
     handlePeer(request, response) {
       if (!transport.handle(request, response)) void peers.handle(request, response);
     },

@@ -1,18 +1,37 @@
-/** One leader a term, ever. */
+/** One leader a term, ever; and each has what was committed before it (the Raft paper's Election Safety and Leader Completeness). */
 import type { Host } from "../world/host.ts";
 import { Violation } from "./violation.ts";
 
 export class Elections {
   private readonly leaders = new Map<number, string>();
+  /** The last entry that anybody knew to be committed, and in which term he knew it: a log that has it has all before it. */
+  private committed = { index: 0, term: 0, knownIn: 0 };
 
   /** @throws Violation */
-  look(hosts: readonly Host[]): void {
-    for (const host of hosts) {
-      if (!host.leads) continue;
-      const term = host.member!.term();
-      const known = this.leaders.get(term);
-      if (known === undefined) this.leaders.set(term, host.name);
-      else if (known !== host.name) throw new Violation("one leader a term", `${known} and ${host.name} both led in term ${term}`);
+  look(hosts: readonly Pick<Host, "name" | "trusted" | "raft">[]): void {
+    for (const { name, trusted, raft } of hosts) {
+      if (raft === undefined) continue;
+      const { hardState, softState } = raft.basicStatus();
+      const { term, commit } = hardState;
+      if (softState.role === "StateLeader" && this.isNew(name, term) && term > this.committed.knownIn) {
+        const { index, term: wanted } = this.committed;
+        // what lies before its own commit may be compacted away
+        const has = raft.termAt(index) ?? (index < commit ? wanted : undefined);
+        if (has !== wanted)
+          throw new Violation(
+            "a leader has what was committed",
+            `${name} leads in term ${term} with ${has === undefined ? "no entry" : `an entry of term ${has}`} at ${index}, where one of term ${wanted} is committed`,
+          );
+      }
+      if (trusted && commit > this.committed.index) this.committed = { index: commit, term: raft.termAt(commit)!, knownIn: term };
     }
+  }
+
+  /** @throws Violation */
+  private isNew(leader: string, term: number): boolean {
+    const known = this.leaders.get(term);
+    if (known !== undefined && known !== leader) throw new Violation("one leader a term", `${known} and ${leader} both led in term ${term}`);
+    this.leaders.set(term, leader);
+    return known === undefined;
   }
 }

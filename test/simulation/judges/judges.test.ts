@@ -1,7 +1,9 @@
 /** Each judge finds what it is there for, in a few lines made by hand. */
 import { describe, expect, it } from "vitest";
+import type { BasicStatus } from "../../../core/etcd/raft/index.ts";
 import { type Event, Event_EventType, KeyValue } from "../../../core/ground/proto/gen/mvccpb.ts";
 import { History, type Operation } from "../clients/history.ts";
+import { Elections } from "./elections.ts";
 import { Ledger } from "./ledger.ts";
 import { checkHistory } from "./linearizable.ts";
 import { checkWatcher } from "./watches.ts";
@@ -98,5 +100,31 @@ describe("a watch", () => {
     expect(() => checkWatcher(told(put("a", "1", 2), put("a", "2", 3), put("a", "2", 3), put("a", "3", 4)), ledger)).toThrow("watches are in order");
     expect(() => checkWatcher(told(put("a", "1", 2), put("a", "x", 3), put("a", "3", 4)), ledger)).toThrow("watches tell what happened");
     expect(() => checkWatcher(told(put("a", "1", 2), put("a", "2", 3)), ledger)).toThrow("watches catch up");
+  });
+});
+
+describe("elections", () => {
+  /** @param log the term of each entry from index 1 on; undefined: compacted */
+  const host = (name: string, role: string, term: number, commit: number, log: readonly (number | undefined)[]) => ({
+    name,
+    trusted: true,
+    raft: { basicStatus: () => ({ hardState: { term, commit }, softState: { role } }) as BasicStatus, termAt: (index: number) => [0, ...log][index] },
+  });
+  const after = (next: ReturnType<typeof host>) => () => {
+    const elections = new Elections();
+    elections.look([host("m1", "StateLeader", 3, 2, [1, 3])]);
+    elections.look([next]);
+  };
+
+  it("have one winner a term", () => expect(after(host("m2", "StateLeader", 3, 2, [1, 3]))).toThrow("m1 and m2 both led in term 3"));
+
+  it("are not won without what is committed", () => {
+    expect(after(host("m2", "StateLeader", 4, 1, [1, 2, 2, 4]))).toThrow("with an entry of term 2 at 2, where one of term 3 is committed");
+    expect(after(host("m2", "StateLeader", 4, 1, [1]))).toThrow("with no entry at 2");
+  });
+
+  it("may be won late in an earlier term, or with a log that is compacted", () => {
+    expect(after(host("m2", "StateLeader", 2, 1, [1, 2]))).not.toThrow();
+    expect(after(host("m2", "StateLeader", 4, 3, [undefined, undefined, 3, 4]))).not.toThrow();
   });
 });

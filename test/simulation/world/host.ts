@@ -85,6 +85,10 @@ export class Host {
     return this.up ? this.running?.state : undefined;
   }
 
+  get raft(): RunningMember["raft"] | undefined {
+    return this.up ? this.running?.raft : undefined;
+  }
+
   get leads(): boolean {
     return this.up && this.running?.standing.role === "StateLeader";
   }
