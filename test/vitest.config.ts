@@ -23,8 +23,8 @@ export default defineConfig({
     pool: "forks",
     // the same on every machine; test/kube/installed-kubectl.test.ts has the machine's
     env: { QUORUM_LAB_KUBECTL: process.env["QUORUM_LAB_KUBECTL"] ?? "own" },
-    // tests make much that lives for a moment: a larger young generation is collected less often, a tenth of their time
-    execArgv: ["--max-semi-space-size=64"],
+    // those of tools/test.mjs
+    execArgv: process.execArgv,
     // files share a process and with it the modules, whose loading costs as much as many tests: none of them leaves anything behind
     isolate: false,
     sequence: { sequencer: LongestFirst },

@@ -4,13 +4,14 @@
  * A skipped test is told by name. The last line is always `N passed, N failed, N skipped`.
  *
  * A whole run has two lanes side by side, each of which takes the next part when it has done one: parts that wait for processes
- * leave time to those that compute. Each part's output is printed when it ends.
+ * leave time to those that compute, and the static checks take what both leave. Each part's output is printed when it ends.
  *
  * A few files that failed while the other lane kept the machine busy are run once more by themselves: it is told which failures
  * did not come again. They stay failures.
  */
 import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync } from "node:fs";
+import { constants, setPriority } from "node:os";
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Outcome, readReport } from "./test-outcome.mjs";
@@ -24,6 +25,11 @@ const MOST_RUN_AGAIN = 4;
 /** Lines of vitest's own account of a part's failures that are told again at the end: it shows what was expected and what came. */
 const ACCOUNT_LINES = 80;
 const accounts = [];
+/**
+ * Tests and linters run much code a few times, and what they make lives for a moment. A larger young generation saves a tenth of their time;
+ * another tenth went into optimizing functions that were not called again. Later versions of V8 refuse the flag for that.
+ */
+const NODE_FLAGS = ["--max-semi-space-size=64", ...(process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : [])];
 
 /** The programs are built before any part that starts them: no test file needs to bundle them again. */
 const env = { ...process.env, OUR_ETCD: process.env.OUR_ETCD ?? join(project, "dist", "bin", "etcd") };
@@ -58,9 +64,11 @@ function bin(name, from = name) {
   return join(folder, typeof bin === "string" ? bin : bin[name]);
 }
 
-function run(command, args, { quiet = false } = {}) {
+/** `yielding`: it runs when nothing else wants a core */
+function run(command, args, { quiet = false, yielding = false } = {}) {
   return new Promise((resolve) => {
     const child = spawn(command, args, { cwd: project, env, stdio: quiet ? ["ignore", "pipe", "pipe"] : ["ignore", "inherit", "inherit"] });
+    if (yielding && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
     let output = "";
     for (const stream of quiet ? [child.stdout, child.stderr] : []) {
       stream.setEncoding("utf8");
@@ -77,10 +85,10 @@ function stopwatch() {
   return () => ((Date.now() - started) / 1000).toFixed(1);
 }
 
-/** A check that has only one outcome. */
-async function check(name, command, args) {
+/** A check that has only one outcome: that of a script for node. */
+async function check(name, args, yielding = false) {
   const seconds = stopwatch();
-  const { code, output } = await run(command, args, { quiet: true });
+  const { code, output } = await run(process.execPath, [...NODE_FLAGS, ...args], { quiet: true, yielding });
   outcome.add(name, code === 0 ? { passed: 1 } : { failed: [{ name: `ended with ${code}`, why: output.trim().split("\n").slice(-4).join("\n    ") }] });
   console.log(`${code === 0 ? "ok  " : "FAIL"} ${name} (${seconds()} s)`);
   if (code !== 0) console.log(output);
@@ -94,7 +102,18 @@ async function runFiles(name, paths, extra, beside) {
   if (!beside) console.log(`\n# ${name}`);
   const { code, output } = await run(
     process.execPath,
-    [bin("vitest"), "run", "--config", "test/vitest.config.ts", ...paths, "--reporter=default", "--reporter=json", `--outputFile.json=${report}`, ...extra],
+    [
+      ...NODE_FLAGS,
+      bin("vitest"),
+      "run",
+      "--config",
+      "test/vitest.config.ts",
+      ...paths,
+      "--reporter=default",
+      "--reporter=json",
+      `--outputFile.json=${report}`,
+      ...extra,
+    ],
     {
       quiet: beside,
     },
@@ -116,37 +135,32 @@ async function runFiles(name, paths, extra, beside) {
 const vitest = async (...how) => outcome.addFiles(await runFiles(...how));
 
 const staticChecks = [
-  ["catalogues name all there is", process.execPath, ["tools/catalogues.mjs", "--check"]],
-  ["codecs are as their schemas generate them", process.execPath, ["tools/protogen/generate.mjs", "--check"]],
-  ["written as the formatter writes", process.execPath, [bin("oxfmt"), "--check"]],
-  ["types and lint", process.execPath, [bin("oxlint"), "--type-aware", "--type-check", "."]],
-  [
-    "lint of the window",
-    process.execPath,
-    [bin("eslint"), "--config", "test/eslint.config.js", "--max-warnings", "0", "renderer/**/*.svelte", "renderer/**/*.svelte.ts"],
-  ],
-  ["types of the window", process.execPath, [bin("svelte-check"), "--tsconfig", "renderer/tsconfig.json", "--fail-on-warnings"]],
-  [
-    "import directions",
-    process.execPath,
-    [bin("depcruise", "dependency-cruiser"), "--config", ".dependency-cruiser.cjs", "core", "electron", "renderer", "test"],
-  ],
-  ["dead code", process.execPath, [bin("knip"), "--no-progress"]],
+  ["catalogues name all there is", ["tools/catalogues.mjs", "--check"]],
+  ["codecs are as their schemas generate them", ["tools/protogen/generate.mjs", "--check"]],
+  ["written as the formatter writes", [bin("oxfmt"), "--check"]],
+  ["types and lint", [bin("oxlint"), "--type-aware", "--type-check", "."]],
+  ["lint of the window", [bin("eslint"), "--config", "test/eslint.config.js", "--max-warnings", "0", "renderer/**/*.svelte", "renderer/**/*.svelte.ts"]],
+  ["types of the window", [bin("svelte-check"), "--tsconfig", "renderer/tsconfig.json", "--fail-on-warnings"]],
+  ["import directions", [bin("depcruise", "dependency-cruiser"), "--config", ".dependency-cruiser.cjs", "core", "electron", "renderer", "test"]],
+  ["dead code", [bin("knip"), "--no-progress"]],
 ];
 
 /** Unit tests of what is not in `core`, and of its decoders with whatever comes. */
 const farUnits = ["electron/", "test/house/", "test/fuzz"];
+
+/** Two of each scene. By number and not by time: a slow machine would hardly get beyond those that once failed. */
+const FRESH_SEEDS = "30";
 
 /** Long forms, which .ci/run and `npm test -- peers` have. */
 const WITHOUT_LONG_FORMS = ["kubeadm-external", "own-kubectl"].flatMap((name) => ["--exclude", `test/kube/${name}.test.ts`]);
 
 /** What each part runs. `beside`: another lane runs too, so it is to keep its output together. */
 const parts = {
-  async static() {
-    console.log("\n# static");
+  async static(beside) {
+    if (!beside) console.log("\n# static");
     const left = [...staticChecks];
     const worker = async () => {
-      for (let next = left.shift(); next !== undefined; next = left.shift()) await check(...next);
+      for (let next = left.shift(); next !== undefined; next = left.shift()) await check(...next, beside);
     };
     await Promise.all([worker(), worker()]);
   },
@@ -161,19 +175,7 @@ const parts = {
     const from = String(Number.parseInt((await run("git", ["rev-parse", "--short=7", "HEAD"], { quiet: true })).output, 16) || 1);
     const { code, output } = await run(
       process.execPath,
-      [
-        "tools/run-ts.mjs",
-        "test/simulation/simulate.ts",
-        "--once-failed",
-        "--seeds",
-        "100000",
-        "--within",
-        "30",
-        "--from",
-        from,
-        "--processes",
-        beside ? "1" : "2",
-      ],
+      ["tools/run-ts.mjs", "test/simulation/simulate.ts", "--once-failed", "--seeds", FRESH_SEEDS, "--from", from, "--processes", beside ? "1" : "2"],
       { quiet: true },
     );
     console.log(output.trimEnd());
@@ -200,12 +202,12 @@ const parts = {
   electron: (beside) => vitest("electron", ["test/window/electron.test.ts"], [], beside),
 };
 /** While the programs are built, what does without them; then the longest. */
-const long = ["static", "unit", "window", "peers", "member", "shell", "platforms"];
+const long = ["unit", "peers", "window", "member", "shell", "platforms"];
 /** Each keeps one core busy at most, so a lane takes two of them at a time. */
 const short = ["simulation", "drills", "packages", "fuzz", "electron", "raft"];
 const needsBuild = new Set(["member", "peers", "shell", "platforms", "packages", "drills", "window", "electron"]);
 let built;
-const build = () => (built ??= check("build", process.execPath, ["tools/build.mjs", "--if-stale"]));
+const build = () => (built ??= check("build", ["tools/build.mjs", "--if-stale"]));
 
 /** Takes one part after the other from `names`, as the other lane may do as well. */
 async function runParts(names, beside) {
@@ -238,7 +240,7 @@ if (words.length > 0) {
   // a build writes them anew: what is committed is looked at before
   await check(...staticChecks.shift());
   const lane = () => runParts(long, true).then(() => Promise.all([runParts(short, true), runParts(short, true)]));
-  await Promise.all([build(), lane(), lane()]);
+  await Promise.all([build(), lane(), lane(), runParts(["static"], true)]);
 }
 const failedFiles = outcome.failedFiles().filter((file) => file.endsWith(".test.ts"));
 // more than a few are no matter of a busy machine
