@@ -49,6 +49,10 @@ describe.skipIf(kubectl === undefined)("our own kubectl does what the real one d
   });
   afterAll(() => Promise.all(servers.map((server) => server.close())));
 
+  it.each(["apply -k .", "get --kustomize=.", "kustomize ."])("but for %s, where it says what is missing", async (line) => {
+    expect(await own.own(wordsOf(line))).toMatchObject({ stderr: expect.stringContaining("needs Kubernetes' own kubectl"), code: 1 });
+  });
+
   let before: readonly string[][] = [[], []];
   it.each(lines)("%s", async (line) => {
     const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);

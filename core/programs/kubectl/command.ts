@@ -5,7 +5,7 @@
 import { firstWord } from "../cobra/command.ts";
 import { type FlagDefinition, FlagError, FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
-import { Exit, failureText, KubectlError } from "./failures.ts";
+import { Exit, failureText, KubectlError, needsRealKubectl } from "./failures.ts";
 import { Session } from "./session.ts";
 
 export interface KubectlCommand {
@@ -194,6 +194,7 @@ export async function runKubectl(root: KubectlCommand, io: ProgramIo): Promise<n
   }
   const missing = (command.required ?? []).filter((name) => !flags.changed(name));
   if (missing.length > 0) return fail(new KubectlError(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`));
+  if (flags.has("kustomize") && flags.changed("kustomize")) return fail(needsRealKubectl("-k"));
   if (flags.has("record") && flags.changed("record")) io.stderr.write("Flag --record has been deprecated, --record will be removed in the future\n");
   const session = new Session(io, flags, line);
   try {

@@ -125,3 +125,9 @@ export function statusOf(body: unknown, code: number): Status {
   if (isObject(body) && body["kind"] === "Status") return body as unknown as Status;
   return { code, reason: "", message: `an error on the server (${JSON.stringify(textOf(body))}) has prevented the request from succeeding` };
 }
+
+/** @param what a verb or flag that ours has not */
+export const needsRealKubectl = (what: string): KubectlError =>
+  new KubectlError(
+    `${what} needs Kubernetes' own kubectl, 1.31 or newer, on your machine. It is given no links, plugins or addresses that lead out of this host.`,
+  );

@@ -125,6 +125,7 @@ export const dryWords = (session: Session): string => ({ none: "", client: " (dr
 export function resultPrinter(session: Session, more: readonly string[] = [], tellDry = true): (mapping: Mapping, object: Json, done: string) => void {
   const printer = session.flags.has("output") ? printerOf(session, more) : undefined;
   const suffix = tellDry ? dryWords(session) : "";
-  return (mapping, object, done) =>
-    session.print(printer === undefined ? `${objectName(mapping, nameOf(object))} ${done}${suffix}\n` : printer(object, mapping));
+  // a binding is not stored: the server answers it with a Status
+  const named = (mapping: Mapping, object: Json): string => (object["kind"] === "Status" ? "status/<unknown>" : objectName(mapping, nameOf(object)));
+  return (mapping, object, done) => session.print(printer === undefined ? `${named(mapping, object)} ${done}${suffix}\n` : printer(object, mapping));
 }

@@ -1,6 +1,6 @@
 /** Verbs that only Kubernetes' own kubectl has. */
 import type { KubectlCommand } from "../command.ts";
-import { KubectlError } from "../failures.ts";
+import { needsRealKubectl } from "../failures.ts";
 
 const SHORT = {
   attach: "Attach to a running container",
@@ -13,7 +13,5 @@ const SHORT = {
 export const absentCommands: readonly KubectlCommand[] = Object.entries(SHORT).map(([name, short]) => ({
   name,
   short: `${short} (needs Kubernetes' own kubectl)`,
-  refusal: new KubectlError(
-    `${name} needs Kubernetes' own kubectl, 1.31 or newer, on your machine. It is given no links, plugins or addresses that lead out of this host.`,
-  ),
+  refusal: needsRealKubectl(name),
 }));

@@ -3,7 +3,10 @@ import { canonicalQuantity } from "../../../kubernetes/schema/quantity.ts";
 import { flag } from "../command.ts";
 import { KubectlError } from "../failures.ts";
 
+/** Known, so that its refusal can say what is missing. */
+export const KUSTOMIZE_FLAG = flag.string("kustomize", "a folder with a kustomization", { shorthand: "k", hidden: true });
 export const FILE_FLAGS = [
+  KUSTOMIZE_FLAG,
   flag.strings("filename", "files, folders or - that name the objects", { shorthand: "f" }),
   flag.bool("recursive", "folders with what is in them", { shorthand: "R" }),
 ];

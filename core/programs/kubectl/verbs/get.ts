@@ -10,6 +10,7 @@ import { JsonPath, relaxed } from "../output/jsonpath.ts";
 import { formatOf, GET_FORMATS, OUTPUT_FLAGS, printerOf } from "../output/printer.ts";
 import { tableText } from "../output/tabwriter.ts";
 import type { Session } from "../session.ts";
+import { KUSTOMIZE_FLAG } from "./flags.ts";
 
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json";
 
@@ -369,6 +370,7 @@ export const get: KubectlCommand = {
     flag.int("chunk-size", 500, "how many objects are asked for at a time; 0 for all"),
     flag.string("field-selector", "only objects whose fields are so: metadata.name=web"),
     flag.strings("filename", "files that name the objects", { shorthand: "f" }),
+    KUSTOMIZE_FLAG,
     flag.bool("ignore-not-found", "what is not there is no failure"),
     flag.strings("label-columns", "labels that get columns of their own", { shorthand: "L" }),
     flag.bool("no-headers", "no headers"),
