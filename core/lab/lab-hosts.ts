@@ -1,5 +1,4 @@
 /** The hosts of a lab as they are before anything runs: with their files, certificates and units, at the addresses that the lab has now. */
-import { existsSync } from "node:fs";
 import { configureNetwork } from "../hosts/kubelet/pod-network.ts";
 import { type HostAddress, hostAddresses } from "../hosts/addresses.ts";
 import { KubernetesPki } from "../hosts/apiserver/kubernetes-pki.ts";
@@ -11,6 +10,7 @@ import { LabPki } from "../hosts/member/lab-pki.ts";
 import type { SpawnMember } from "../hosts/member/member-process.ts";
 import type { ShellWorld } from "../hosts/shell/world.ts";
 import type { Clock } from "../ground/platform/clock.ts";
+import { statAt, unlessInTheWay } from "../ground/platform/node/in-the-way.ts";
 import type { ApiserverWord } from "../ground/probe/apiserver-channel.ts";
 import type { MemberWord } from "../ground/probe/channel.ts";
 import type { LabShape } from "./contract/labs.ts";
@@ -109,8 +109,8 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
 
 /** For a lab of an earlier release, whose API servers did the work of these. */
 function addParts(tree: HostTree, { member }: HostPlan): void {
-  configureNetwork(tree, "lab");
-  const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some((folder) => existsSync(tree.real(`${folder}/kube-apiserver.yaml`)));
+  unlessInTheWay(() => configureNetwork(tree, "lab"));
+  const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some((folder) => statAt(tree, `${folder}/kube-apiserver.yaml`) !== undefined);
   if (isControlPlane) furnishManifests(tree, member, ["kube-controller-manager", "kube-scheduler"]);
 }
 

@@ -4,10 +4,12 @@ import { tmpdir } from "node:os";
 import { basename, join, relative, sep } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { nodeClock } from "../ground/platform/node/clock.ts";
+import { blockOf } from "../hosts/addresses.ts";
 import { runScript } from "../hosts/shell/script-runner.ts";
 import { CapturingTerminal } from "../hosts/shell/terminal.ts";
 import type { LabShape } from "./contract/labs.ts";
 import { createLab, type Lab } from "./lab.ts";
+import { readLabFile, writeLabFile } from "./library/lab-file.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 
 const shape: LabShape = { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour: "systemd", kubernetes: true };
@@ -25,13 +27,13 @@ const WAYS: Readonly<Record<string, (path: string) => void>> = {
 const base = mkdtempSync(join(tmpdir(), "quorum-spoilt-"));
 afterAll(() => rmSync(base, { recursive: true, force: true }));
 
-/** @param blocks how many of the first blocks of addresses are other labs': with more of them a lab moves, and its files are rewritten */
-const open = (folder: string, flavour: LabShape["flavour"], blocks: number): Promise<Lab> =>
+/** @param otherBlocks a copy moves away from these addresses, and its files are rewritten */
+const open = (folder: string, flavour: LabShape["flavour"], otherBlocks: readonly number[] = []): Promise<Lab> =>
   createLab({
     folder,
     name: "lab",
     members: 1,
-    otherBlocks: new Set(Array.from({ length: blocks }, (_, at) => at + 1)),
+    otherBlocks: new Set(otherBlocks),
     shape: { ...shape, flavour },
     version: "0",
     clock: nodeClock,
@@ -60,7 +62,7 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line",
   let made: Promise<string[][]> | undefined;
 
   async function groupsOfPaths(): Promise<string[][]> {
-    const lab = await open(whole, flavour, 40);
+    const lab = await open(whole, flavour);
     lab.start();
     await expect.poll(() => lab.machine("m1").memberRuns).toBe(true);
     await lab.close();
@@ -70,7 +72,9 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line",
     return EACH ? paths.map((path) => [path]) : [1, 2, 3, 4, 5].map((depth) => paths.filter((path) => path.split(sep).length === depth));
   }
 
-  it.each(Object.keys(WAYS))("with %s in the place of anything, which stays there", { timeout: 900_000 }, async (way) => {
+  const cases = Object.keys(WAYS).flatMap((way) => [false, true].map((moves) => ({ way, moves })));
+
+  it.each(cases)("with $way in the place of anything, which stays there; at other addresses: $moves", { timeout: 900_000 }, async ({ way, moves }) => {
     const problems: string[] = [];
     for (const paths of await (made ??= groupsOfPaths())) {
       const folder = mkdtempSync(join(base, "copy-"));
@@ -79,12 +83,17 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line",
         rmSync(path, { recursive: true });
         WAYS[way]!(path);
       }
+      const file = readLabFile(folder)!;
+      // as one of an earlier release, too, which is given what it lacks
+      const { parts: _, ...earlier } = file;
+      if (moves) writeLabFile(folder, { ...earlier, copied: true });
       const slip = paths.includes(join("root", ".kube")) ? join(rootOf(folder), "root", ".kube") : undefined;
       const before = slip && lstatSync(slip).mode;
-      const answer = await open(folder, flavour, 45)
+      const answer = await open(folder, flavour, [blockOf(file.addresses) ?? 0])
         .then(answerOf)
         .catch((error: unknown) => (error as Error).stack);
       if (answer !== "in\n") problems.push(`${paths[0]}: ${answer}`);
+      else if (moves) expect(readLabFile(folder)!.addresses).not.toEqual(file.addresses);
       expect(slip && lstatSync(slip).mode).toBe(before);
       rmSync(folder, { recursive: true });
     }
@@ -93,7 +102,7 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line",
 });
 
 it("snapshots are looked for while the unit of a running member is half edited", async () => {
-  const lab = await open(join(base, "edited"), "systemd", 40);
+  const lab = await open(join(base, "edited"), "systemd");
   try {
     lab.start();
     await expect.poll(() => lab.machine("m1").memberRuns).toBe(true);

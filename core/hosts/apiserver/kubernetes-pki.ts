@@ -5,6 +5,7 @@
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
+import { statAt } from "../../ground/platform/node/in-the-way.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import type { HostFiles } from "../shell/world.ts";
 import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
@@ -104,7 +105,7 @@ export class KubernetesPki {
   /** Makes the host's serving certificate good for an address that the host has got since, where it is still of this authority. */
   readdress(tree: HostFiles, address: string): void {
     // a host from before there was Kubernetes in labs, or one whose files are gone
-    if (!existsSync(tree.real(KUBE_PKI.apiserverCert))) return;
+    if (statAt(tree, KUBE_PKI.apiserverCert) === undefined) return;
     reissue(authorityOn(tree, KUBE_PKI.ca) ?? this.open().ca, tree.real(KUBE_PKI.apiserverCert), address);
   }
 

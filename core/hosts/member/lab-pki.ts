@@ -5,6 +5,7 @@
 import { createPublicKey, X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
+import { statAt } from "../../ground/platform/node/in-the-way.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
@@ -95,7 +96,8 @@ export class LabPki {
    */
   readdress(tree: HostFiles, address: string): void {
     const authorities = [this.authority, authorityOn(tree, KUBEADM_ETCD_PKI.ca)].filter((one) => one !== undefined);
-    for (const path of [this.paths.serverCert, this.paths.peerCert]) for (const authority of authorities) reissue(authority, tree.real(path), address);
+    const paths = [this.paths.serverCert, this.paths.peerCert].filter((path) => statAt(tree, path) !== undefined);
+    for (const path of paths) for (const authority of authorities) reissue(authority, tree.real(path), address);
   }
 
   private write(

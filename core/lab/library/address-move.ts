@@ -2,7 +2,8 @@
  * A lab whose addresses were taken meanwhile gets others, and files of its hosts that name the old ones must name the new. What members
  * have told each other, the URLs of initial-cluster, stays: it leads on to today's addresses by the hosts' books.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
+import { namesAt, statAt } from "../../ground/platform/node/in-the-way.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import type { HostFiles } from "../../hosts/shell/world.ts";
 import type { HostAddress } from "../../hosts/addresses.ts";
@@ -50,13 +51,10 @@ export class AddressMove {
 
   /** Rewrites a host's files. */
   apply(host: string, tree: HostFiles): void {
-    const folders = ADDRESSED_FOLDERS.filter((folder) => existsSync(tree.real(folder)));
-    const inside = folders.flatMap((folder) =>
-      readdirSync(tree.real(folder), { withFileTypes: true }).flatMap((entry) => (entry.isFile() ? `${folder}/${entry.name}` : [])),
-    );
-    for (const name of [...inside, ...ADDRESSED_FILES]) {
-      const path = tree.real(name);
-      if (!existsSync(path)) continue;
+    const inside = ADDRESSED_FOLDERS.flatMap((folder) => namesAt(tree, folder).map((name) => `${folder}/${name}`));
+    // a file that links lead to is rewritten once: what one move has written is not for a second one to find
+    const paths = new Set([...inside, ...ADDRESSED_FILES].filter((name) => statAt(tree, name)?.isFile()).map((name) => tree.real(name)));
+    for (const path of paths) {
       const text = readFileSync(path, "utf8");
       const moved = this.text(host, text);
       if (moved !== text) replaceFile(path, moved);
