@@ -60,6 +60,8 @@ describe.skipIf(missing.length > 0)(`pages of documentation, pasted on kubeadm's
   member list`,
         /(.*, started, m\d, https.*\n){3}/,
       ],
+      // a kubelet registers its node once: one that is not in the snapshot stays away after the restore
+      ["m1", "kubectl get nodes", /(m\d +Ready .*\n){3}/, "eventually"],
       ["m1", "etcdctl put /registry/some/thing before", "OK"],
       ["m1", "mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/", ""],
       ["m1", "crictl ps --name etcd -q | wc -l", /^0$/m, "eventually"],
