@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { platform } from "node:process";
+import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { limitProcess } from "./limit.ts";
 
@@ -43,4 +44,17 @@ describe.concurrent("a seed's process", () => {
       }, 100);`;
     expect(await outcomeOf(text)).toBe("ended");
   });
+});
+
+it("a seed's process is not over when the machine has slept", async () => {
+  const child = spawn(process.execPath, ["-e", "setInterval(() => {}, 1e9)"], { stdio: "ignore" });
+  let over = false;
+  const stop = limitProcess(child, LIMIT_MS, () => (over = true));
+  // who watches sleeps too
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2.2 * LIMIT_MS);
+  await pause(LIMIT_MS / 4);
+  stop();
+  child.kill("SIGKILL");
+  await once(child, "exit");
+  expect(over).toBe(false);
 });

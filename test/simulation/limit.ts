@@ -4,6 +4,8 @@ import { readFileSync } from "node:fs";
 
 /** Share of the time that a process which works gets even beside much other work. */
 const WORKS = 0.01;
+/** Time is counted in looks, this many in a limit: a laptop's sleep, or Ctrl-Z, passes between two of them, however long it is. */
+const LOOKS = 10;
 
 /** Time that a process has had of the processors, ms; undefined where nobody tells. */
 function processorMs({ pid }: ChildProcess): number | undefined {
@@ -25,15 +27,14 @@ function processorMs({ pid }: ChildProcess): number | undefined {
  */
 export function limitProcess(child: ChildProcess, limitMs: number, over: () => void): () => void {
   const begun = processorMs(child);
-  let seen = begun;
-  const look = (): void => {
+  const seen = [begun];
+  const timer = setInterval(() => {
     const now = processorMs(child);
-    const works = now !== undefined && seen !== undefined && now - seen >= limitMs * WORKS;
-    const left = works ? limitMs - (now - begun!) : 0;
-    seen = now;
-    if (left > 0) timer = setTimeout(look, limitMs);
-    else over();
-  };
-  let timer = setTimeout(look, limitMs);
-  return () => clearTimeout(timer);
+    if (seen.push(now) <= LOOKS) return;
+    const before = seen.shift();
+    if (now !== undefined && before !== undefined && now - before >= limitMs * WORKS && now - begun! < limitMs) return;
+    clearInterval(timer);
+    over();
+  }, limitMs / LOOKS);
+  return () => clearInterval(timer);
 }
