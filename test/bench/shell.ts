@@ -67,7 +67,7 @@ export async function shellFigures(figures: Figures, rounds: number): Promise<vo
   const ours: Type = async (line) => {
     if ((await session.run(line, new AbortController().signal)) !== 0) throw new Error(`it failed: ${line}`);
   };
-  const real = spawnSync("bash", ["-c", ":"]).status === 0 ? realBash(host.clientUrl) : undefined;
+  const real = spawnSync("bash", ["--norc", "-c", ":"]).status === 0 ? realBash(host.clientUrl) : undefined;
   const measure = async (lines: typeof LINES, when: string): Promise<void> => {
     for (let round = 0; round < rounds; round++) {
       for (const [line, times] of lines) {

@@ -11,7 +11,7 @@ const world = smallWorld();
 afterAll(() => world.remove());
 const home = world.host("m1")!.files.real("/root");
 
-const real = (line: string): string => spawnSync("bash", ["-c", `PATH=$PATH:/usr/sbin:/sbin; ${line}`], { cwd: home, encoding: "utf8" }).stdout;
+const real = (line: string): string => spawnSync("bash", ["--norc", "-c", `PATH=$PATH:/usr/sbin:/sbin; ${line}`], { cwd: home, encoding: "utf8" }).stdout;
 const own = async (line: string): Promise<string> => (await runLines(world, line)).out;
 const lacks = (line: string): boolean => real(`${line} > /dev/null 2>&1 && echo yes`) === "";
 
@@ -102,7 +102,7 @@ describe.skipIf(lacks("nc -h"))("nc and /dev/tcp (apt-get install netcat-openbsd
     'timeout 10 bash -c "cat < /dev/null > /dev/tcp/$host/$port"; echo $?',
   ])("%s", async (line) => {
     const script = `exec 2>&1; host=${address} port=${(server.address() as AddressInfo).port}; ${line}`;
-    expect(await own(script)).toBe((await promisify(execFile)("bash", ["-c", script])).stdout);
+    expect(await own(script)).toBe((await promisify(execFile)("bash", ["--norc", "-c", script])).stdout);
   });
 });
 

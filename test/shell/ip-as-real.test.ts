@@ -5,7 +5,7 @@ import { runLines, smallWorld } from "../../core/hosts/shell/testing/small-world
 
 const LIKE_M1 = `set -e; PATH=$PATH:/usr/sbin:/sbin; ip link set lo up; ip link add eth0 type bridge; ip link set eth0 address 02:00:7f:00:01:01 addrgenmode none; ip link set eth0 up
   ip address add 127.0.1.1/8 scope global dev eth0; ip route add default via 192.0.2.1 dev eth0 onlink proto dhcp src 127.0.1.1 metric 100; set +e`;
-const real = (line: string) => spawnSync("unshare", ["--map-root-user", "--net", "bash", "-c", `${LIKE_M1}\n${line}`], { encoding: "utf8" });
+const real = (line: string) => spawnSync("unshare", ["--map-root-user", "--net", "bash", "--norc", "-c", `${LIKE_M1}\n${line}`], { encoding: "utf8" });
 
 describe.skipIf(real("true").status !== 0)("as the machine's ip (needs iproute2, and network namespaces with bridges)", () => {
   const world = smallWorld();

@@ -26,8 +26,8 @@ const PATH = "/usr/bin:/bin";
 /** Programs that not every machine has. */
 const OPTIONAL = ["bc", "bzip2", "column", "curl", "envsubst", "file", "flock", "jq", "openssl", "patch", "pgrep", "strings", "wget", "xxd", "xz"];
 
-export const hasBash = spawnSync("bash", ["-c", ":"]).status === 0;
-const absent = OPTIONAL.filter((name) => hasBash && spawnSync("bash", ["-c", `type -P ${name}`], { env: { PATH } }).status !== 0);
+export const hasBash = spawnSync("bash", ["--norc", "-c", ":"]).status === 0;
+const absent = OPTIONAL.filter((name) => hasBash && spawnSync("bash", ["--norc", "-c", `type -P ${name}`], { env: { PATH } }).status !== 0);
 
 /** @returns the programs that a script runs and this machine does not have */
 export function lacking(script: string): readonly string[] {

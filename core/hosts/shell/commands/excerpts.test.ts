@@ -112,7 +112,7 @@ it.each([
   "bash -c 'set -e; x=1; trap \"echo gone \\$x \\$?\" EXIT; x=2; echo a; false; echo never'; echo $?",
   'bash -c \'f() { echo bye; }; trap f EXIT; bash -c "trap \\"echo inner\\" EXIT; echo i"; trap - EXIT; echo b\'',
 ])("says what the real programs say: %s", async (line) => {
-  const said = spawnSync("bash", ["-c", line], { cwd: real, encoding: "utf8", env: { ...process.env, LC_ALL: "C.UTF-8", TZ: "UTC" } });
+  const said = spawnSync("bash", ["--norc", "-c", line], { cwd: real, encoding: "utf8", env: { ...process.env, LC_ALL: "C.UTF-8", TZ: "UTC" } });
   const own = await runLines(world, "cd /root/w", line);
   expect(own.out).toBe(said.stdout);
 });
