@@ -1,6 +1,7 @@
 /** The certificates of a host as they lie there now: who has signed each, found by its signature, and what it is for, known by its place. */
 import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
+import { statAt } from "../../ground/platform/node/in-the-way.ts";
 import type { HostFiles } from "../../hosts/shell/world.ts";
 import type { CertificateUse, HeldCertificate } from "../contract/kubernetes.ts";
 
@@ -27,6 +28,8 @@ const PLACES: Readonly<Record<CertificateUse, readonly string[]>> = {
 
 /** A kubelet signs its own, which nobody checks: at work, too, it expires unnoticed. */
 const CHECKED = Object.entries(PLACES).flatMap(([use, paths]) => (use === "kubelet-server" ? [] : paths));
+/** Most hosts have none of them, and then nothing below is looked for. */
+const FOLDERS = [K, ETCD, "/root/.kube"];
 
 export function certificateMap(files: HostFiles): HeldCertificate[] {
   const found = Object.entries(PLACES).flatMap(([use, paths]) =>
@@ -54,7 +57,8 @@ export class ExpiredCertificates {
 
   /** @param now wall ms */
   count(now: number): number {
-    return CHECKED.filter((path) => this.endOf(path) < now).length;
+    const absent = FOLDERS.filter((folder) => statAt(this.files, folder) === undefined);
+    return CHECKED.filter((path) => !absent.some((folder) => path.startsWith(folder)) && this.endOf(path) < now).length;
   }
 
   private endOf(path: string): number {
