@@ -65,8 +65,10 @@ export class Discovery {
 
   private async load(): Promise<readonly Mapping[]> {
     try {
-      const [core, groups] = await Promise.all(["/api", "/apis"].map((path) => this.client.get(path, { accept: ACCEPT, query: { timeout: "32s" } })));
-      return [...(await this.read(core!)), ...(await this.read(groups!))];
+      const found: Mapping[] = [];
+      // in turn, as kubectl asks: a second connection's handshake takes longer than the answer
+      for (const path of ["/api", "/apis"]) found.push(...(await this.read(await this.client.get(path, { accept: ACCEPT, query: { timeout: "32s" } }))));
+      return found;
     } catch (error) {
       if (error instanceof ConnectionError) {
         const said = `couldn't get current server API group list: Get "${error.url.replace(/\/apis\?/, "/api?")}": ${error.said}`;
