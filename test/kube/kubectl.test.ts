@@ -11,7 +11,8 @@ vi.setConfig({ testTimeout: 180_000 });
 /** Our own kubectl speaks as this one does. */
 const OUR_MINOR = 32;
 const hasOurs = realKubectls.some(({ minor }) => minor === OUR_MINOR);
-const WAIT = { timeout: 60_000 };
+/** Each look is a kubectl, which takes the processor from those whom it waits for. */
+const WAIT = { timeout: 60_000, interval: 300 };
 const customType = join(import.meta.dirname, "custom-type.yaml");
 const allTypes = join(import.meta.dirname, "all-types.yaml");
 
