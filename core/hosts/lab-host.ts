@@ -21,7 +21,6 @@ import { furnishHost, type HostPlan } from "./host-files.ts";
 import { HostScripts } from "./units/host-scripts.ts";
 import { HostTree } from "./files/host-tree.ts";
 import { impossibleFaults } from "./impossible-faults.ts";
-import { withHostsFile } from "./hosts-file.ts";
 import { KubeadmHost } from "./kubelet/kubeadm-host.ts";
 import { probeFrom } from "./kubelet/probe-call.ts";
 import { Journal } from "./units/journal.ts";
@@ -140,7 +139,7 @@ export class LabHostMachine implements ShellHost {
     this.bootedAt = clock.now();
     this.files = new HostTree(root, (names) => this.proc.refresh(names));
     this.proc = procFolderOf(this.files.root, () => this);
-    const book = withHostsFile(hostAddressBook(options.addresses), this.files);
+    const book = hostAddressBook(options.addresses);
     this.cuts = new CutLinks(book);
     this.addressBook = { ...book, dialled: this.cuts.dialled };
     this.owners = openOwners(this.files, join(folder, "owners", `${own.host}.jsonl`));

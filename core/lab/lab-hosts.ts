@@ -1,4 +1,6 @@
 /** The hosts of a lab as they are before anything runs: with their files, certificates and units, at the addresses that the lab has now. */
+import { realpathSync } from "node:fs";
+import { join } from "node:path";
 import { configureNetwork } from "../hosts/kubelet/pod-network.ts";
 import { type HostAddress, hostAddresses } from "../hosts/addresses.ts";
 import { KubernetesPki } from "../hosts/apiserver/kubernetes-pki.ts";
@@ -70,6 +72,7 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
     etcd: (tree, own) => (shape.empty === true ? undefined : etcd?.furnish(tree, own)),
     kubernetes: furnishKubernetes,
   };
+  const roots = Object.fromEntries(plan.map(({ host }) => [host, join(realpathSync.native(folder), "hosts", host)]));
   let whole = false;
   const hosts = plan.map((own): LabHostMachine => {
     const host: LabHostMachine = new LabHostMachine({
@@ -78,7 +81,7 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
       plan: planOf(own),
       isNew: move === undefined,
       pki,
-      addresses: { ...hostAddresses(own.host, plan, original), folded: options.folded },
+      addresses: { ...hostAddresses(own.host, plan, original), roots, folded: options.folded },
       clock,
       etcdProgram,
       kubeApiserverProgram,

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
@@ -241,6 +241,7 @@ describe("a lab", () => {
     const first = await make();
     await first.lab.close();
     const before = first.lab.hosts.map((host) => host.address);
+    appendFileSync(first.lab.hosts[0]!.files.real("/etc/hosts"), `${before[2]} balancer\n10.0.0.1 far\n`);
     await new Promise((resolve) => setTimeout(resolve, 20));
     const thief = await make();
     const again = await make(first.folder);
@@ -251,6 +252,9 @@ describe("a lab", () => {
     expect(config).toContain(`advertise-client-urls: http://${now[0]}:2379`);
     expect(config).toContain(`initial-advertise-peer-urls: http://${before[0]}:2380`);
     expect(again.lab.hosts[0]!.addressBook.resolve({ host: before[1]!, port: 2380 })).toEqual({ host: now[1], port: 2380 });
+    expect(readFileSync(again.lab.hosts[0]!.files.real("/etc/hosts"), "utf8")).toBe(
+      `127.0.0.1\tlocalhost\n${now[0]}\tm1\n${now[1]}\tm2\n${now[2]}\tm3\n${now[2]} balancer\n10.0.0.1 far\n`,
+    );
   });
   it("stays on 127.0.0.1 when its members know each other by ports of that address", async () => {
     const { lab, folder } = await make();

@@ -4,6 +4,7 @@ import { plainAddressBook } from "../ground/platform/address-book.ts";
 import { fold } from "../ground/platform/folded-addresses.ts";
 import { isEverywhere } from "../ground/platform/listening.ts";
 import { HOST_ADDRESSES, type HostAddresses } from "../ground/probe/channel.ts";
+import { HostNames } from "./host-names.ts";
 
 /** and "*", by which some mean all addresses */
 const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
@@ -12,16 +13,18 @@ const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
 export function hostAddressBook(host: HostAddresses): HostAddressBook {
   const own = host.hosts[host.self];
   const others = new Set(Object.values(host.hosts).filter((address) => address !== own));
+  const names = new HostNames(host);
   const inLab = (address: Address): Address => {
+    const meant = names.meant(address.host);
     // who dials all addresses means this machine, as the system takes it
-    const name = ownNames.has(address.host) || isEverywhere(address.host) ? host.self : address.host;
-    const port = host.ports[`${name}:${address.port}`] ?? host.ports[`${address.host}:${address.port}`] ?? address.port;
-    return { host: host.hosts[name] ?? address.host, port };
+    const name = ownNames.has(meant) || isEverywhere(meant) ? host.self : meant;
+    const port = host.ports[`${name}:${address.port}`] ?? host.ports[`${meant}:${address.port}`] ?? address.port;
+    return { host: Object.hasOwn(host.hosts, name) ? host.hosts[name]! : meant, port };
   };
   const onMachine = (at: Address): Address => (host.folded === true && (at.host === own || others.has(at.host)) ? fold(at) : at);
   return {
     resolve: (address) => (address.port === 0 ? inLab(address) : onMachine(inLab(address))),
-    names: new Set(Object.keys(host.hosts).map((name) => name.toLowerCase())),
+    names,
     listenAt(address) {
       const at = inLab(address);
       // what is left of 127.0.0.0/8 is a host's own, as anywhere; everything else is somebody else's, or the machine's that the lab is a guest on

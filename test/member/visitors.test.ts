@@ -1,5 +1,5 @@
 /** Pages of other sites, open in the browser of whoever runs a lab: they neither read nor write on any port of its members. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -73,6 +73,11 @@ describe.skipIf(!existsSync(etcdProgram))("a page of another site and a lab's me
       expect((await ask(port, "GET", path, { Host: `m1:${port}` }))[0], `${port}`).toBe(200);
     }
     expect(await joins({ Host: "page.example:2379", Origin: "http://page.example:2379" })).toBe(false);
+  });
+  it("is not let in by a name that /etc/hosts gives to some other machine", async () => {
+    appendFileSync(lab.hosts[0]!.files.real("/etc/hosts"), `${address} Member.test\n192.0.2.1 page.example\n`);
+    expect((await ask(2379, "GET", "/version", { Host: "member.test:2379" }))[0]).toBe(200);
+    expect((await ask(2379, "GET", "/version", { Host: "page.example:2379" }))[0]).toBe(403);
   });
   it("tools come in as ever, and pages that the member's flags name", async () => {
     expect((await put("by-tool", {}))[0]).toBe(200);

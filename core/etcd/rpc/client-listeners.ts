@@ -51,6 +51,7 @@ export class ClientListener {
       new TlsGate({
         info: tls!,
         checkSan: traffic === "metrics",
+        addressBook: options.addressBook,
         protocols: PROTOCOLS[traffic],
         accepted,
         rejected: (rejection) => {

@@ -66,7 +66,7 @@ export class PeerPort {
         if (!secure && tls?.clientCertAuth === true)
           log.warn("scheme is HTTP while --peer-client-cert-auth is enabled; ignoring client cert auth for this URL", { "peer-url": url });
         if (secure) mustHavePair(tls, host);
-        const gate = secure && tls !== undefined ? this.gate(tls, log) : undefined;
+        const gate = secure && tls !== undefined ? this.gate(tls, addressBook, log) : undefined;
         if (url.startsWith("unix")) {
           const path = url.slice(url.indexOf("://") + 3);
           // what an earlier life has left there would be in the way
@@ -96,10 +96,11 @@ export class PeerPort {
     for (const socket of this.sockets) socket.destroy();
   }
 
-  private gate(info: TlsInfo, log: Log): TlsGate {
+  private gate(info: TlsInfo, addressBook: HostAddressBook, log: Log): TlsGate {
     const gate = new TlsGate({
       info,
       checkSan: true,
+      addressBook,
       protocols: ["http/1.1"],
       accepted: (socket) => this.take(socket),
       rejected: (rejection) => {

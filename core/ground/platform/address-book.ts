@@ -28,8 +28,14 @@ export interface HostAddressBook extends AddressBook {
    * @throws Error (EADDRNOTAVAIL) where the host has no such address
    */
   listenAt(address: Address): Address;
-  /** what the hosts of the lab are called; absent outside of a lab */
-  readonly names?: ReadonlySet<string>;
+  /** absent outside of a lab */
+  readonly names?: LabNames;
+}
+
+/** What the hosts of a lab are called at this moment, in lower case, and their addresses. */
+export interface LabNames {
+  has(name: string): boolean;
+  all(): readonly string[];
 }
 
 /** The book of a program outside a lab. */

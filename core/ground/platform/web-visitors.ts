@@ -4,10 +4,11 @@
  * begins the other way round.
  */
 import { isIP } from "node:net";
+import type { LabNames } from "./address-book.ts";
 
 export interface VisitorRules {
   /** names by which the host is known; addresses always are. Absent: any name */
-  readonly names?: ReadonlySet<string>;
+  readonly names?: Pick<LabNames, "has">;
   /** of pages of other sites that may come in; "*": all */
   readonly origins: readonly string[];
 }

@@ -47,6 +47,8 @@ export interface HostAddresses {
   readonly hosts: Readonly<Record<string, string>>;
   /** where all hosts share 127.0.0.1: "host:port" as written -> real port. Empty where each has its own address */
   readonly ports: Readonly<Record<string, number>>;
+  /** by each host's own name the real folder of its files, where its /etc/hosts has more names */
+  readonly roots?: Readonly<Record<string, string>>;
   /** the system does not have these addresses: they stand for ports of 127.0.0.1 (folded-addresses.ts) */
   readonly folded?: boolean;
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { type HostAddressBook, plainAddressBook } from "../platform/address-book.ts";
 import { type CertificateNames, hostnameProblem } from "./certificate-names.ts";
 import { cipherList, cipherSuiteProblem } from "./cipher-suites.ts";
 import { DerError, TAG, der, derInteger, derTime, readDer } from "./der.ts";
@@ -26,6 +27,21 @@ describe("whether a certificate is valid for a host, in Go's words", () => {
     expect(await hostProblem(names([], []), "10.9.8.7")).toBeUndefined();
     expect(await hostProblem(names(["localhost"], ["10.0.0.1"]), "::ffff:127.0.0.1")).toBeUndefined();
     expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1")).toBe("x509: certificate is valid for 10.0.0.1, not 127.0.0.1");
+  });
+
+  it("in a lab, who comes from 127.0.0.1 is any of its hosts, and nobody else", async () => {
+    const hosts: Record<string, string> = { "127.0.1.2": "127.0.1.2", "b.lab.test": "127.0.1.2", m3: "127.0.1.3" };
+    const book: HostAddressBook = {
+      ...plainAddressBook,
+      resolve: ({ host, port }) => ({ host: hosts[host]!, port }),
+      names: { has: (name) => name in hosts, all: () => Object.keys(hosts) },
+    };
+    for (const own of [names([], ["127.0.1.2"]), names(["b.lab.test"], []), names(["*.lab.test"], ["10.0.0.1"])]) {
+      for (const from of ["127.0.0.1", "127.0.1.2"]) expect(await hostProblem(own, from, book)).toBeUndefined();
+      expect(await hostProblem(own, "127.0.1.3", book)).toContain("127.0.1.3");
+    }
+    expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1", book)).toBe("x509: certificate is valid for 10.0.0.1, not 127.0.0.1");
+    expect(await hostProblem(names(["other.test"], []), "127.0.0.1", book)).toBe('tls: "127.0.0.1" does not match any of DNSNames ["other.test"]');
   });
 });
 

@@ -1,20 +1,27 @@
 /** Whether an address is one that a certificate speaks of, asking DNS where it names hosts (listener_tls.go, checkCertSAN). */
 import { lookup, reverse } from "node:dns/promises";
+import type { HostAddressBook } from "../platform/address-book.ts";
 import { type CertificateNames, hostnameProblem } from "./certificate-names.ts";
 
 /** @returns undefined where it is, else etcd's words */
-export async function hostProblem(names: CertificateNames, remoteAddress: string): Promise<string | undefined> {
+export async function hostProblem(names: CertificateNames, remoteAddress: string, book?: HostAddressBook): Promise<string | undefined> {
   const { dnsNames, ipAddresses } = names;
   if (ipAddresses.length === 0 && dnsNames.length === 0) return undefined;
   const address = /^::ffff:([\d.]+)$/i.exec(remoteAddress)?.[1] ?? remoteAddress;
+  if (book !== undefined && namesInLab(address, book).some((name) => hostnameProblem(names, name) === undefined)) return undefined;
   if (ipAddresses.length > 0) {
     const problem = hostnameProblem(names, address);
     if (problem === undefined) return undefined;
     if (dnsNames.length === 0) return problem;
   }
-  const { found, error } = await isAmong(address, dnsNames);
+  const { found, error } = book?.names === undefined ? await isAmong(address, dnsNames) : { found: false, error: undefined };
   if (found) return undefined;
   return `tls: ${JSON.stringify(address)} does not match any of DNSNames [${dnsNames.map((name) => JSON.stringify(name)).join(" ")}]${error === undefined ? "" : ` (${error})`}`;
+}
+
+/** The hosts of a lab all dial from 127.0.0.1, so who comes from there may be any of them. */
+function namesInLab(address: string, book: HostAddressBook): readonly string[] {
+  return book.names?.all().filter((host) => address === "127.0.0.1" || book.resolve({ host, port: 0 }).host === address) ?? [];
 }
 
 async function isAmong(address: string, dnsNames: readonly string[]): Promise<{ readonly found: boolean; readonly error: string | undefined }> {

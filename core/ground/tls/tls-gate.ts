@@ -6,6 +6,7 @@
 import { constants } from "node:crypto";
 import type { Socket } from "node:net";
 import { createServer, type SecureContextOptions, type Server, type TLSSocket } from "node:tls";
+import type { HostAddressBook } from "../platform/address-book.ts";
 import { ALERT, TrafficSecrets, plainAlert } from "./alert.ts";
 import { withOwnAuthorities } from "./authorities.ts";
 import { type CertificateNames, hostnameProblem, namesOf } from "./certificate-names.ts";
@@ -29,6 +30,8 @@ interface TlsGateOptions {
   readonly info: TlsInfo;
   /** compare the other side's address with its certificate: on peer and metrics URLs, not on client URLs */
   readonly checkSan: boolean;
+  /** in a lab it says whose names those of a certificate are */
+  readonly addressBook?: HostAddressBook | undefined;
   /** protocols that may be agreed on, in the order of preference among those that are offered */
   readonly protocols: readonly string[];
   readonly accepted: (socket: TLSSocket) => void;
@@ -221,7 +224,7 @@ export class TlsGate {
 
   /** What etcd looks at when the handshake is over: the address, and the list of what is revoked. */
   private async lateProblem(socket: TLSSocket, names: CertificateNames, checkSan: boolean): Promise<string | undefined> {
-    const problem = checkSan ? await hostProblem(names, socket.remoteAddress ?? "") : undefined;
+    const problem = checkSan ? await hostProblem(names, socket.remoteAddress ?? "", this.options.addressBook) : undefined;
     const { crlFile } = this.options.info;
     if (problem !== undefined || crlFile === "") return problem;
     try {

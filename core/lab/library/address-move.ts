@@ -7,6 +7,7 @@ import { namesAt, statAt } from "../../ground/platform/node/in-the-way.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import type { HostFiles } from "../../hosts/shell/world.ts";
 import type { HostAddress } from "../../hosts/addresses.ts";
+import { HOSTS_FILE } from "../../programs/hosts-file.ts";
 import { CONFIG_FILE } from "../../hosts/member/member-files.ts";
 import { ADMIN_CONFIG, ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
 
@@ -54,11 +55,15 @@ export class AddressMove {
     const inside = ADDRESSED_FOLDERS.flatMap((folder) => namesAt(tree, folder).map((name) => `${folder}/${name}`));
     // a file that links lead to is rewritten once: what one move has written is not for a second one to find
     const paths = new Set([...inside, ...ADDRESSED_FILES].filter((name) => statAt(tree, name)?.isFile()).map((name) => tree.real(name)));
-    for (const path of paths) {
-      const text = readFileSync(path, "utf8");
-      const moved = this.text(host, text);
-      if (moved !== text) replaceFile(path, moved);
-    }
+    for (const path of paths) rewrite(path, (text) => this.text(host, text));
+    if (statAt(tree, HOSTS_FILE)?.isFile() === true)
+      rewrite(tree.real(HOSTS_FILE), (text) => text.replace(/(?<=^[ \t]*)[\d.]+(?=\s)/gm, (address) => this.addressFor(address)));
+  }
+
+  /** 127.0.0.1 is every host's own, wherever the lab is. */
+  private addressFor(old: string): string {
+    const host = old === "127.0.0.1" ? undefined : this.before.find((one) => one.address === old)?.host;
+    return this.now.find((one) => one.host === host)?.address ?? old;
   }
 
   /** The text of a file of that host. */
@@ -82,6 +87,12 @@ export class AddressMove {
       })
       .join("\n");
   }
+}
+
+function rewrite(path: string, change: (text: string) => string): void {
+  const text = readFileSync(path, "utf8");
+  const changed = change(text);
+  if (changed !== text) replaceFile(path, changed);
 }
 
 const PORTS = ["clientPort", "peerPort", "apiserverPort"] as const;

@@ -1,4 +1,5 @@
 /** iptables: DROP rules between hosts are cuts of the lab's links. What would mean something else is refused. */
+import { hostCalled } from "../host-called.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { Arguments, Refusal } from "../../../programs/text/getopt.ts";
 import { addRule, dropped, type LinkRule, removeRules, rulesOf } from "./link-rules.ts";
@@ -38,7 +39,7 @@ function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[
   const side = options.value("dport") === undefined ? "--sport" : "--dport";
   const addresses = options.value(far)?.split(",") ?? [undefined];
   return addresses.map((given) => {
-    const address = given === undefined ? undefined : (shell.world.host(given.replace(/\/32$/, ""))?.address ?? given);
+    const address = given === undefined ? undefined : (hostCalled(shell, given.replace(/\/32$/, ""))?.address ?? given);
     const parts = [
       `-A ${chain}`,
       ...(address === undefined ? [] : [`${chain === "INPUT" ? "-s" : "-d"} ${address}/32`]),

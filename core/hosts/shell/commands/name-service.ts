@@ -1,5 +1,6 @@
 /** dig, nslookup and host: what the lab's names lead to. There are no other zones: SRV records, by which etcd can find its members, are not there. */
 import { randomInt } from "node:crypto";
+import { hostCalled } from "../host-called.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 
 const SERVER = "127.0.0.53";
@@ -24,7 +25,7 @@ function answer({ name, type }: Question, shell: ShellControl): Answer {
   const address = addressOf(name);
   const host = /^\d+(\.\d+){3}$/.test(name)
     ? undefined
-    : (shell.world.host(address ?? name.replace(/\.$/, "")) ?? (name === "localhost" ? shell.host : undefined));
+    : (hostCalled(shell, address ?? name.replace(/\.$/, "")) ?? (name === "localhost" ? shell.host : undefined));
   if (host === undefined) return { known: false, values: [] };
   return { known: true, values: type === "A" && address === undefined ? [host.address] : type === "PTR" && address !== undefined ? [`${host.name}.`] : [] };
 }

@@ -1,5 +1,6 @@
 /** nc as OpenBSD's: whether ports answer (-z), or a talk with one. It does not listen. */
 import type { Socket } from "node:net";
+import { hostCalled } from "../host-called.ts";
 import { pause } from "../../../ground/platform/pause.ts";
 import { dial, dialError, isInLab } from "../web/dial.ts";
 import type { Commands } from "./command.ts";
@@ -19,7 +20,7 @@ function portsOf(word: string): number[] {
 
 /** @returns why there is no connection, where there is none */
 async function connected({ io, shell }: Tool, host: string, port: number, timeoutMs: number): Promise<Socket | string> {
-  const target = shell.world.host(host);
+  const target = hostCalled(shell, host);
   if (target?.off === true) return "No route to host";
   if (target === undefined || !isCut(shell, target.name))
     return dial(io.addressBook, { host, port }, AbortSignal.any([io.signal, AbortSignal.timeout(timeoutMs)])).catch(dialError);

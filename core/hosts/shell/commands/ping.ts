@@ -1,5 +1,6 @@
 /** ping between the hosts of a lab. It shows what the faults of a link do to the members' messages: delay, jitter, loss, doubles, a cut. */
 import { setImmediate } from "node:timers/promises";
+import { hostCalled } from "../host-called.ts";
 import { pause } from "../../../ground/platform/pause.ts";
 import type { Commands } from "./command.ts";
 import { roundTrips } from "./felt-faults.ts";
@@ -44,7 +45,7 @@ async function ping(call: Tool): Promise<number> {
   const [name] = call.words;
   if (name === undefined) throw new Refusal("usage error: Destination address required");
   const isLoopback = name === "localhost" || name === "127.0.0.1";
-  const target = isLoopback ? shell.host : shell.world.host(name);
+  const target = isLoopback ? shell.host : hostCalled(shell, name);
   if (target === undefined) {
     call.fail(`${name}: Name or service not known`);
     return 2;

@@ -1,4 +1,5 @@
 /** `m2:/root/a.db`: a file on a host of the lab, as scp and rsync name them. */
+import { hostCalled } from "../host-called.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
 import type { ShellControl } from "./command.ts";
@@ -25,7 +26,7 @@ export function noRoute(host: ShellHost, port = "22"): string {
 export function locate(word: string, io: ProgramIo, shell: ShellControl): Place | string {
   const match = /^(?:scp:\/\/)?(?:[^@/:]+@)?([^/:@]+):(.*)$/s.exec(word);
   if (match === null) return { host: shell.host, path: word, real: shell.host.files.real(word, io.cwd), remote: false };
-  const host = shell.world.host(match[1]!);
+  const host = hostCalled(shell, match[1]!);
   if (host === undefined) return `ssh: Could not resolve hostname ${match[1]!}: Name or service not known`;
   if (host.off === true) return `ssh: ${noRoute(host)}`;
   const path = match[2] === "" ? "." : match[2]!.replace(/^~\//, "/root/");

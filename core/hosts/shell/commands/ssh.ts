@@ -1,4 +1,5 @@
 /** ssh between the hosts of a lab: `ssh m2` until `exit`, or `ssh m2 command`. There is nobody to ask for a password. */
+import { hostCalled } from "../host-called.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { noRoute } from "./remote-place.ts";
 import { terminalOf } from "./streams.ts";
@@ -18,7 +19,7 @@ const ssh: ShellCommand = (io, shell) => {
     return Promise.resolve(255);
   }
   const name = target.slice(target.lastIndexOf("@") + 1);
-  const host = shell.world.host(name);
+  const host = hostCalled(shell, name);
   if (host === undefined) {
     io.stderr.write(`ssh: Could not resolve hostname ${name}: Name or service not known\n`);
     return Promise.resolve(255);
