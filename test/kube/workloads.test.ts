@@ -20,7 +20,8 @@ import { isBuilt } from "./empty-hosts.ts";
 import { portraitOf } from "./portrait.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
-const WAIT = { timeout: 120_000, interval: 400 };
+/** Each look of each story is eleven lists: more often, they keep the server from what is waited for. */
+const WAIT = { timeout: 120_000, interval: 1000 };
 const FOLDER = join(import.meta.dirname, "stories");
 const theirs = (name: string): string => join(dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none"), name);
 

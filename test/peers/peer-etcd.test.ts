@@ -4,6 +4,7 @@ import { request } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { Client, connect } from "../../core/etcd/client/index.ts";
 import { FakeMember, until } from "../../core/etcd/peer/transport-fixture.ts";
 import { type Entry, Message, MessageType } from "../../core/ground/proto/gen/raftpb.ts";
 import { freePorts } from "./harness/ports.ts";
@@ -147,12 +148,13 @@ describe.skipIf(!hasEtcd34())(`a real etcd's peer port and ours (${whereFrom})`,
 
   it("hand over a snapshot: the message to raft, the database to disk", async () => {
     const real = await startEtcd("--snapshot-count", "20");
-    const value = "x".repeat(1000);
+    const value = Buffer.alloc(1000, "x");
+    const client = new Client(connect(real.client));
     // beyond the 5000 entries that etcd keeps behind a snapshot for slow followers
     const lanes = Array.from({ length: 32 }, async (_, lane) => {
-      for (let at = lane; at < 5300; at += 32) await put(real, `key-${at}`, value);
+      for (let at = lane; at < 5300; at += 32) await client.put({ key: Buffer.from(`key-${at}`), value });
     });
-    await Promise.all(lanes);
+    await Promise.all(lanes).finally(() => client.close());
     const follower = await joinAsFollower(real);
     await until(() => follower.snapshotIndex > 0);
     const database = follower.member.databases.get(follower.snapshotIndex) as Buffer;
