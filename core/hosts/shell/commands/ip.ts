@@ -64,12 +64,15 @@ function linkLines(one: Interface, number: number, { brief, oneLine }: Form): st
   return [[headOf(one, number, "mode DEFAULT "), `    link/${one.link}`].join(oneLine ? "\\" : "\n")];
 }
 
+/** To ip, 1 is 1.0.0.0. */
+const filledUp = (address: string): string => address + ".0".repeat(Math.max(0, 4 - address.split(".").length));
+
 function routeLines(address: string, [verb, target = ""]: readonly string[], { oneLine, family }: Form): string[] {
   if (family === "6") return [];
   // no router answers there: all hosts are neighbours
   const via = `via ${address.replace(/\d+$/, "254")} `;
   if (verb === "get") {
-    const way = `${isIPv4(target) ? target : `${target}.0.0.0`} ${target.startsWith("127.") ? "" : via}dev eth0 src ${address} uid ${currentUser().uid} `;
+    const way = `${filledUp(target)} ${target.startsWith("127.") ? "" : via}dev eth0 src ${address} uid ${currentUser().uid} `;
     return [[way, "    cache "].join(oneLine ? "\\" : "\n")];
   }
   const all = [`default ${via}dev eth0 proto dhcp src ${address} metric 100 `, `127.0.0.0/8 dev eth0 proto kernel scope link src ${address} metric 100 `];
@@ -89,6 +92,9 @@ const ip: ShellCommand = async (io, { host }) => {
   const shows = ["show", "list", "ls"].some((one) => one.startsWith(verb)) && !(object === "link" && verb === "s");
   if (object === undefined || has(/^--?j/) || !(shows || (object === "route" && verb === "get")))
     return refuse("ip: the lab has ip address, ip link and ip route, to look at, as text");
+  // it asks for no names
+  if (verb === "get" && rest[0] !== undefined && !isIPv4(filledUp(rest[0].replace(/\/\d+$/, ""))) && !rest[0].includes(":"))
+    return refuse(`Error: any valid prefix is expected rather than "${rest[0]}".`);
   const after = (word: string): string | undefined => (rest.includes(word) ? rest[rest.indexOf(word) + 1] : undefined);
   let lines: string[];
   if (object === "route") lines = routeLines(host.address, [verb, ...rest], form);
