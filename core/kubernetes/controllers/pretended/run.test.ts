@@ -113,3 +113,11 @@ it("begins when its init containers have ended well", async () => {
   expect((await life(first("sleep 5", "true"))).shown).toEqual(["0s 0/1 Init:0/2 0", "5s 0/1 Init:1/2 0", "6s 1/1 Running 0"]);
   expect((await life(first("false"))).shown.slice(0, 2)).toEqual(["0s 0/1 Init:0/1 0", "2s 0/1 Init:CrashLoopBackOff 0"]);
 });
+
+it("a pod on its node's network has the address that the node has now, and any other keeps its own", () => {
+  const ipOf = (hostNetwork: boolean): string => {
+    const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "p" }, spec: { ...one({}), hostNetwork }, status: { podIP: "127.0.9.1" } };
+    return textAt(stepOf(pod, { now: 0, hostIp: "127.0.1.1", podIp: "", hindrance: undefined, unconfigured: new Map() }).status, "podIP");
+  };
+  expect([ipOf(true), ipOf(false)]).toEqual(["127.0.1.1", "127.0.9.1"]);
+});

@@ -52,7 +52,7 @@ class Stepper {
     private readonly pod: KubeObject,
     private readonly around: Surroundings,
   ) {
-    this.ip = textAt(pod, "status.podIP") || (at(pod, "spec.hostNetwork") === true ? around.hostIp : around.podIp);
+    this.ip = at(pod, "spec.hostNetwork") === true ? around.hostIp : textAt(pod, "status.podIP") || around.podIp;
   }
 
   step(): Step {
