@@ -1,21 +1,13 @@
 /** Commands about users, roles and auth: our etcdctl against a real etcd, and the real one against ours, print the same. */
 import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { etcdctl } from "../../core/programs/etcdctl/index.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { havePeers, needsPeers, realEtcdctl, realMinor } from "./harness/programs.ts";
-import { type ProgramOutcome, runProgram } from "./program-run.ts";
 
-const ours = (argv: readonly string[], input: string): Promise<ProgramOutcome> => runProgram(etcdctl, argv, input);
-const theirs = (argv: readonly string[], input: string): Promise<ProgramOutcome> =>
-  new Promise((done) => {
-    const child = execFile(realEtcdctl!, argv, { env: { ...process.env, ETCDCTL_API: "3" } }, (error, stdout, stderr) =>
-      done({ code: error === null ? 0 : Number(error.code), stdout, stderr }),
-    );
-    // one that asks nothing may be gone before it is told
-    child.stdin!.on("error", () => undefined);
-    child.stdin!.end(input);
-  });
+const ourCtl = resolve("dist/bin/etcdctl");
+const absent = [...(havePeers ? [] : [needsPeers]), ...(existsSync(ourCtl) ? [] : ["needs dist/bin: npm run build"])];
 
 /** Arguments, and what stdin holds. */
 type Line = readonly [command: string, input?: string];
@@ -99,29 +91,46 @@ const script: readonly Line[] = [
   ["user list"],
 ];
 
-describe.skipIf(!havePeers)(`etcdctl auth, user and role (${havePeers ? "against Debian's etcd 3.4" : needsPeers})`, () => {
+describe.skipIf(absent.length > 0)(`etcdctl auth, user and role (${absent.join("; ") || "against Debian's etcd 3.4"})`, () => {
   const clusters: ClusterProcesses[] = [];
   afterEach(async () => {
     await Promise.all(clusters.splice(0).map((cluster) => cluster.end()));
   });
 
-  const runScript = async (program: typeof ours, real: boolean): Promise<string[]> => {
+  const runScript = async (program: readonly string[], real: boolean): Promise<string[]> => {
     const cluster = await ClusterProcesses.create();
     clusters.push(cluster);
     await cluster.startNew([real], ["--bcrypt-cost=4"]);
     const said: string[] = [];
-    for (const [command, input = ""] of script) {
-      const { code, stdout, stderr } = await program(["--endpoints", cluster.endpoints[0]!, ...command.split(" ")], input);
-      // the rest of stderr is the client's log
-      const failure = stderr.split("\n").filter((line) => line.startsWith("Error: "));
-      const settled = stdout.replace(/"(cluster_id|member_id|raft_term)":\d+/g, '"$1":0').replace(/"(ClusterID|MemberID|RaftTerm)" : \d+/g, '"$1" : 0');
-      said.push(`${command}\n${settled}${failure.join("\n")} exit ${code}`);
+    for (const [command, input] of script) {
+      said.push(
+        await new Promise<string>((done) => {
+          const child = execFile(
+            program[0]!,
+            [...program.slice(1), "--endpoints", cluster.endpoints[0]!, ...command.split(" ")],
+            { env: { ...process.env, ETCDCTL_API: "3" } },
+            (error, stdout, stderr) => {
+              // the rest of stderr is the client's log
+              const failure = stderr.split("\n").filter((line) => line.startsWith("Error: "));
+              const settled = stdout.replace(/"(cluster_id|member_id|raft_term)":\d+/g, '"$1":0').replace(/"(ClusterID|MemberID|RaftTerm)" : \d+/g, '"$1" : 0');
+              done(`${command}\n${settled}${failure.join("\n")} exit ${error === null ? 0 : String(error.code)}`);
+            },
+          );
+          // one that asks nothing may be gone before it is told
+          child.stdin!.on("error", () => undefined);
+          child.stdin!.end(input ?? "");
+        }),
+      );
     }
     return said;
   };
 
   it("ours speaks to a real member as the real one does, and the real one to ours", { timeout: 120_000 }, async () => {
-    const [expected, oursToReal, realToOurs] = await Promise.all([runScript(theirs, true), runScript(ours, true), runScript(theirs, false)]);
+    const [expected, oursToReal, realToOurs] = await Promise.all([
+      runScript([realEtcdctl!], true),
+      runScript([process.execPath, ourCtl], true),
+      runScript([realEtcdctl!], false),
+    ]);
     expect(oursToReal).toEqual(expected);
     expect(realToOurs).toEqual(expected);
   });
