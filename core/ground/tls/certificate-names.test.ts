@@ -29,19 +29,22 @@ describe("whether a certificate is valid for a host, in Go's words", () => {
     expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1")).toBe("x509: certificate is valid for 10.0.0.1, not 127.0.0.1");
   });
 
-  it("in a lab, who comes from 127.0.0.1 is any of its hosts, and nobody else", async () => {
+  it("in a lab, who comes from 127.0.0.1 is any of its hosts", async () => {
     const hosts: Record<string, string> = { "127.0.1.2": "127.0.1.2", "b.lab.test": "127.0.1.2", m3: "127.0.1.3" };
     const book: HostAddressBook = {
       ...plainAddressBook,
       resolve: ({ host, port }) => ({ host: hosts[host]!, port }),
       names: { has: (name) => name in hosts, all: () => Object.keys(hosts) },
     };
+    const noDns = () => Promise.resolve({ found: false, error: undefined });
     for (const own of [names([], ["127.0.1.2"]), names(["b.lab.test"], []), names(["*.lab.test"], ["10.0.0.1"])]) {
       for (const from of ["127.0.0.1", "127.0.1.2"]) expect(await hostProblem(own, from, book)).toBeUndefined();
-      expect(await hostProblem(own, "127.0.1.3", book)).toContain("127.0.1.3");
+      expect(await hostProblem(own, "127.0.1.3", book, noDns)).toContain("127.0.1.3");
     }
+    // a name that only the machine knows
+    expect(await hostProblem(names(["localhost"], []), "127.0.0.1", book)).toBeUndefined();
     expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1", book)).toBe("x509: certificate is valid for 10.0.0.1, not 127.0.0.1");
-    expect(await hostProblem(names(["other.test"], []), "127.0.0.1", book)).toBe('tls: "127.0.0.1" does not match any of DNSNames ["other.test"]');
+    expect(await hostProblem(names(["other.test"], []), "127.0.0.1", book, noDns)).toBe('tls: "127.0.0.1" does not match any of DNSNames ["other.test"]');
   });
 });
 

@@ -3,8 +3,8 @@ import { lookup, reverse } from "node:dns/promises";
 import type { HostAddressBook } from "../platform/address-book.ts";
 import { type CertificateNames, hostnameProblem } from "./certificate-names.ts";
 
-/** @returns undefined where it is, else etcd's words */
-export async function hostProblem(names: CertificateNames, remoteAddress: string, book?: HostAddressBook): Promise<string | undefined> {
+/** @param among asks DNS, also in a lab: its hosts dial the names that the machine knows @returns undefined where it is, else etcd's words */
+export async function hostProblem(names: CertificateNames, remoteAddress: string, book?: HostAddressBook, among = isAmong): Promise<string | undefined> {
   const { dnsNames, ipAddresses } = names;
   if (ipAddresses.length === 0 && dnsNames.length === 0) return undefined;
   const address = /^::ffff:([\d.]+)$/i.exec(remoteAddress)?.[1] ?? remoteAddress;
@@ -14,7 +14,7 @@ export async function hostProblem(names: CertificateNames, remoteAddress: string
     if (problem === undefined) return undefined;
     if (dnsNames.length === 0) return problem;
   }
-  const { found, error } = book?.names === undefined ? await isAmong(address, dnsNames) : { found: false, error: undefined };
+  const { found, error } = await among(address, dnsNames);
   if (found) return undefined;
   return `tls: ${JSON.stringify(address)} does not match any of DNSNames [${dnsNames.map((name) => JSON.stringify(name)).join(" ")}]${error === undefined ? "" : ` (${error})`}`;
 }
