@@ -401,6 +401,25 @@ describe("reading source", () => {
   it.each(["ls >", "cat <file> ", "if true; then cat <<"])("takes %j as wrong: its line has ended", (source) =>
     expect(readSource(source)).toMatchObject({ kind: "wrong", message: "syntax error near unexpected token `newline'" }),
   );
+  it.each([
+    "f() {\na\n}",
+    "function f\n{\n(\na\n)\n}",
+    "a || {\nb &&\nc |\nd\n}",
+    "while case $# in 0) break ;; esac\ndo\nshift\ndone",
+    "if\nif a; then b; fi\nthen\nb\nelif echo done\nthen\nc\nelse\nd\nfi",
+    "for x\ndo\ncase $x in\na)\nb\n;;\nesac\ndone",
+    "x=(\na\n)",
+    "x=$(\na\n)",
+  ])("takes %j as one command, with comments and empty lines anywhere in it", (source) => {
+    for (const between of ["\n", "\n\n", "\n \t\n", "\n  # it's a note\n", " # a note\n"]) {
+      const text = source.replaceAll("\n", between);
+      expect([...commandsOf(`${text}\nnext`)]).toEqual([text, "next"]);
+      expect(readSource(text).kind).toBe("whole");
+    }
+  });
+  it.each(["{ }", "{\n# nothing\n}", "( )", "if true; fi", "for x in a; done"])("does not wait for more after %j", (source) =>
+    expect(readSource(source).kind).toBe("wrong"),
+  );
   it("cuts a script into commands", () => {
     expect([...commandsOf('a\n\n# note\nb \\\n  c\ncat <<E\nx\nE\nif x; then\n y\nfi\nfor x in 1; do\ncat <<E\nz $x\nE\ndone\n"open')]).toEqual([
       "a",

@@ -43,14 +43,14 @@ export function readSource(source: string): Reading {
         message: `unexpected EOF while looking for matching \`${ENDS[open] ?? open}'`,
         at: /quote|backtick/.test(open) ? error.pos : text.length,
       };
-    // the parser stands behind a word that closes what was never opened
+    // the parser stands right behind a word that closes what was never opened
     const closing = /^expected '(?:then|do|in)'$/.test(error.message)
-      ? /(?:^|[\s;])(fi|done|esac|then|do)[ \t\n]*$/.exec(text.slice(0, error.pos))?.[1]
+      ? /(?:^|[\s;])(fi|done|esac|then|do)$/.exec(text.slice(0, error.pos))?.[1]
       : undefined;
     if (closing !== undefined) return { kind: "wrong", message: `syntax error near unexpected token \`${closing}'`, at: error.pos - closing.length };
-    // of a block in which there is nothing yet, its first character is what the parser shows
-    if (text.slice(error.pos).replace(/^[{(]/, "").trim() === "" && error.pos >= source.length - 1 && !/redirect target/.test(error.message))
-      return { kind: "open", message: "syntax error: unexpected end of file", at: text.length };
+    // the parser shows where an empty block begins: one that a command would mend has not ended yet
+    const isEmptyYet = error.message.startsWith("expected command in ") && parse(`${text}:\n`).errors?.[0]?.pos !== error.pos;
+    if (isEmptyYet || error.pos >= text.length) return { kind: "open", message: "syntax error: unexpected end of file", at: text.length };
     // `echo (two)`: after the bracket only its other half could follow
     const inside = text[error.pos] === ")" ? /[^\s;&|()]\s*\(\s*([^\s()]+)[^()]*$/.exec(text.slice(0, error.pos))?.[1] : undefined;
     return { kind: "wrong", message: `syntax error near unexpected token \`${inside ?? tokenAt(text, error.pos)}'`, at: error.pos };
