@@ -9,6 +9,13 @@ it.each([
   ["trap 'echo cleaned up' EXIT\nkill $$\necho on", "cleaned up\n", 143],
   ["trap 'echo cleaned up' EXIT\nexec > >(sed 's/^/log: /')\necho on", "log: on\nlog: cleaned up\n", 0],
   ["alias ec='echo a \\\n  b'\nec", "a b\n", 0],
+  ["f() {\n  # says it\n\n  echo said\n}\nf", "said\n", 0],
+  ["trap 'echo cleaned up' EXIT\nset -u\necho $BACKUP_DIR\necho on", "cleaned up\n", 1],
+  [": ${ENDPOINTS:?}\necho on", "", 1],
+  ["echo first\nif true; do\necho on\nfi", "first\n", 2],
+  ["(exit 2)\necho on", "on\n", 0],
+  ["shopt -s lastpipe\necho a | read -r word\necho $word", "a\n", 0],
+  ["alias say='echo said'\neval say", "said\n", 0],
 ])("quorum-lab sh runs %j as bash would", async (script, out, code) => {
   const [world, terminal] = [smallWorld(), new CapturingTerminal()];
   onTestFinished(() => world.remove());

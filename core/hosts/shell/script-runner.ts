@@ -1,13 +1,14 @@
 /** Runs a script in a lab's shell without a window: `quorum-lab sh`. */
-import { commandsOf } from "./language/syntax.ts";
+import { commandsOf, readSource } from "./language/syntax.ts";
 import { ShellSession, type ShellSessionOptions } from "./shell-session.ts";
 
 /** For what the script has left to say by way of another process. */
 const LAST_WORDS_MS = 200;
+const SYNTAX_ERROR = 2;
 
 /**
- * Runs `script` command by command, as a shell reads it, and gives the last command's exit code. Stops at `exit`, when
- * `set -e` says so, and when `signal` aborts (130).
+ * Runs `script` command by command, as a shell reads it, and gives the last command's exit code. Stops at `exit`, at an
+ * error of syntax, when `set -e` or `set -u` says so, and when `signal` aborts (130).
  */
 export async function runScript(script: string, options: Omit<ShellSessionOptions, "interactive">, signal: AbortSignal): Promise<number> {
   const session = new ShellSession({ ...options, interactive: false });
@@ -18,8 +19,8 @@ export async function runScript(script: string, options: Omit<ShellSessionOption
       const own = command.split("\n");
       const first = Math.max(read, lines.indexOf(own[0]!, read));
       read = first + own.length;
-      await session.run(command, signal, first + 1);
-      if (session.ended || signal.aborted) break;
+      const status = await session.run(command, signal, first + 1);
+      if (session.ended || signal.aborted || (status === SYNTAX_ERROR && readSource(command).kind !== "whole")) break;
     }
     if (signal.aborted) return session.status;
     const status = await session.finish();

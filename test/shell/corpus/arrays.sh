@@ -128,3 +128,16 @@ declare -a s="(a 'b c')"; echo ${#s[@]}; declare -A m="([a]=1 [b]=2)"; echo ${m[
 ### a reference with the name of what it names
 add() { local -n list=$1; list+=(m2); echo "${list[@]}"; }
 list=(m1); add list 2> said; echo "${list[@]}"; head -1 said; rm said
+### a key in single quotes is worked out by who gets it
+declare -A seen=([a]=1 ["b c"]=2 ["e f"]=3 [d]=4); key="b c"
+test -v 'seen[$key]' && echo there
+name='seen[$key]'; echo "${!name}"
+printf -v 'seen[$key]' %s 5; read -r 'seen["d"]' <<< 6; echo "${seen[$key]} ${seen[d]}"
+unset 'seen[$key]' 'seen["a"]'; key="e f"; unset "seen[$key]"; echo "${!seen[@]}"
+list=(x y z); at=1; unset 'list[$at]'; echo "${list[@]}"
+[[ -v seen[d]z ]]; echo $?
+### a quoted key in a sum
+declare -A count=([up]=2)
+(( count['up']++, count['down'] = count['up'] * 2 )); echo "${count[up]} ${count[down]}"
+### mapfile keeps no zero byte
+touch "a b" c; mapfile -d '' files < <(printf '%s\0' "a b" c); ls -1 "${files[@]}"

@@ -88,7 +88,7 @@ export async function inLab(world: SmallWorld, script: string): Promise<string> 
   const session = new ShellSession({ world, host, terminal, interactive: false });
   const end = new AbortController();
   const exports = Object.entries(environment(shown)).map(([name, value]) => `${name}=${value}`);
-  const run = session.run(`cd ${shown}; export ${exports.join(" ")}; bash ${SCRIPT} < /dev/null`, end.signal);
+  const run = session.run(`cd ${shown}; unset OLDPWD; export ${exports.join(" ")}; bash ${SCRIPT} < /dev/null`, end.signal);
   const limit = setTimeout(() => end.abort("SIGTERM"), LIMIT_MS);
   const late = unlessSooner(LIMIT_MS + GRACE_MS);
   try {

@@ -108,3 +108,30 @@ mkdir d; env -C d pwd; env --chdir=d sh -c 'echo x > f'; env -C none true; echo 
 B=b; export B; env -S 'printf [%s] "one ${B}" '\''${B} \n'\'' a\$b' last; echo; env -S 'echo a\ b'; env -S '-i C=3' | cat; env -i -0 A=1 B=2 A=3 | od -c; env - A=1; env -u B -S 'printenv B'; echo $?
 ### the machine's kind, by long options
 uname --kernel-name; uname -so; [ "$(uname --machine)" = "$(arch)" ] && echo same; uname -x; uname s; echo $?
+### variables in front of a command see each other
+HOST=m1 URL=https://$HOST:2379 printenv URL
+show() { echo "$B"; }; A=1 B=$A$A show; echo "[$A$B]"
+### a constant is exported, and called a constant again
+readonly ETCDCTL_API=3; export ETCDCTL_API; readonly ETCDCTL_API; echo $?
+printenv ETCDCTL_API
+### source looks along PATH, also for what is no program
+mkdir lib; echo 'echo from lib' > lib/common.sh; echo 'echo from here' > common.sh
+. common.sh; PATH=$PWD/lib:$PATH; . common.sh
+### the last folder is handed on
+mkdir a; cd a; bash -c 'cd - > /dev/null; ls -d a'
+### set and declare list maps too
+declare -A my_map=([a]="b c"); my_text="d e"
+set | grep ^my_; declare | grep ^my_
+### a tilde behind the name of an operand
+echo of=~/a.db --of=~/a.db PATH=~/a:~/b "of=~"
+### a script through a pipe into bash -
+echo 'echo "got $#"' | bash -
+echo 'echo "got $1"' > a.sh; bash - a.sh one
+bash -uc 'echo "${_:+set}"'
+exec -- echo last
+### an alias for a program of its own name
+shopt -s expand_aliases
+alias -- sort='sort -r'
+seq 2 | sort
+unalias -- sort
+seq 2 | sort

@@ -124,3 +124,19 @@ printenv constructor; echo "code $?"
 echo x > f; tar -cf f.tar f; source ./f.tar 2> /dev/null; echo "code $?"
 ### a script with a stray zero byte is read all the same
 printf 'a=1\n# \0\nb=2\n' > f; source ./f; echo "$? $a $b"
+### set -e ends over a loop whose file is missing
+set -e
+trap 'echo "failed with $?"' ERR
+{ echo never; } > /no/such/folder/log || echo caught
+while read -r member; do echo "$member"; done < members.txt
+echo "not here"
+### set -e ends over a constant that is set again, and not over a sum
+set -e
+echo $((1 / 0))
+readonly DATA_DIR=/var/lib/etcd
+DATA_DIR=/tmp
+echo "not here"
+### set -e ends over a pattern that must match
+set -e; shopt -s failglob
+for file in *.db; do echo "$file"; done
+echo "not here"

@@ -97,3 +97,17 @@ printf '<%d>%s %s: %s\n' $((3 * 8 + 6)) "$(date -d @0 '+%b %e %T')" backup "all 
 ### colours where there is a terminal, and none under cron
 for t in xterm-256color dumb; do for c in bold sgr0 clear el "cup 2 3" "cuu 2" smul rmul civis cnorm "setaf 1" "setaf 9" "setaf 100" "setab 2" "setab 12" colors cols bel none; do tput -T $t $c | cat -v; echo " ${PIPESTATUS[0]}"; done; done
 env -u TERM tput bold; echo $?; TERM=nosuch tput bold; echo $?; COLUMNS=33 TERM=xterm tput cols; TERM=xterm tput colors
+### set -x stays out of what a command's own errors are caught in
+set -x
+said=$(ls missing 2>&1)
+printf a 2> errors.log
+exec 3> third
+set +x
+echo "$said"; wc -c < errors.log
+### PS4 runs a command
+PS4='+ $(echo stamp) ${LINENO}: '
+set -x
+(exit 3)
+echo $?
+set -
+echo quiet

@@ -134,3 +134,7 @@ echo x > d
 echo "code $?"
 ### swapped, closed and waited for
 { echo o; echo e >&2; } 2>&1 >/dev/null | tr a-z A-Z; x=$({ echo o; echo e >&2; } 3>&1 1>&2 2>&3); echo $x; echo a &>> f; exec 3<> f; read -u3 l; echo $l; exec 3>&-; echo z >&3; echo $?; : > f; echo t > >(cat >> f); wait $!; cat f; echo x >/dev/stderr; echo y > /dev/fd/1; echo w > /proc/self/fd/1
+### both outputs into a file, with a number in front
+ls missing 1>&log; cat log
+### an assignment comes before its redirections
+x=$(echo said >&2) 2> log; wc -c < log

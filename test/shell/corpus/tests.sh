@@ -127,3 +127,7 @@ echo "code $?"
 echo "code $?"
 ### a missing fi
 if true; then echo a
+### a negation that touches its bracket
+state=up
+[[ !($state == up) ]] || echo "is up"
+[[ !(-f missing || -d missing) ]] && echo "is missing"

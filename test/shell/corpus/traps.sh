@@ -141,3 +141,19 @@ f() {
 f
 ### a trap is kept in a variable
 f() { trap 'echo ret; trap - RETURN' RETURN; echo f; }; f; trap 'rc=$?; echo "exit $rc"; exit $rc' EXIT; trap '' HUP; trap -p HUP; old=$(trap -p EXIT); echo "${old:0:7}"; trap 'echo t; exit 143' SIGTERM SIGINT 3; kill $$; sleep 1
+### set -E hands the trap for ERR to subshells
+set -E
+trap 'echo "line $LINENO" >&2' ERR
+(false; echo inside)
+size=$(false; echo 1)
+false | true
+false & wait
+echo "$size"
+### what fails in the trap for ERR ends a script with set -e
+set -e
+trap 'echo cleaning; rm missing 2> /dev/null; echo "not here"' ERR
+(exit 3)
+### signals by number, as old scripts have them
+trap 'echo ended' 0 1 2 3 6 11 15
+trap -p ABRT SEGV
+trap : 99; echo $?

@@ -1,5 +1,5 @@
 /** Sums of the shell: 64 bits with a sign, C's operators, variables whose values are sums again. Text goes in with its `$` worked out. */
-import { ShellError } from "./jumps.ts";
+import { ShellError, SumError } from "./jumps.ts";
 
 /** Where variables are; `index` is what stands in brackets behind a name. */
 export interface Numbers {
@@ -78,7 +78,7 @@ class Sum {
   }
 
   private fail(message: string): never {
-    throw new ShellError(`${this.text.trimStart()}: ${message} (error token is "${this.text.slice(this.start).trimStart()}")`, 1, "line");
+    throw new SumError(`${this.text.trimStart()}: ${message} (error token is "${this.text.slice(this.start).trimStart()}")`);
   }
 
   private next(): void {
@@ -257,11 +257,7 @@ class Sum {
     if ((operator === "/" || operator === "%") && right === 0n) {
       // the one that divides is what the error shows
       const divisor = /[/%]=?\s*([^/%]*)$/.exec(this.text.slice(0, this.kind === "end" ? undefined : this.start))?.[1] ?? "0";
-      throw new ShellError(
-        `${this.text.trimStart()}: division by 0 (error token is "${divisor}${this.kind === "end" ? "" : this.text.slice(this.start)}")`,
-        1,
-        "line",
-      );
+      throw new SumError(`${this.text.trimStart()}: division by 0 (error token is "${divisor}${this.kind === "end" ? "" : this.text.slice(this.start)}")`);
     }
     if (operator === "**" && right < 0n) this.fail("exponent less than 0");
     return BigInt.asIntN(64, WORKED[operator]!(left, right));

@@ -2,6 +2,7 @@
 import { mayRun } from "../may-run.ts";
 import { storedName } from "../../../ground/platform/node/file-names.ts";
 import type { HostFiles } from "../world.ts";
+import type { Expander } from "./expansion.ts";
 import { ShellError } from "./jumps.ts";
 import { sumOf, valueOf } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
@@ -54,6 +55,7 @@ export class Conditions {
     private readonly files: HostFiles,
     /** with the programs that are no files anywhere */
     private readonly all: HostFileSystem,
+    private readonly words: Expander,
   ) {}
 
   async unary(operator: string, operand: string): Promise<boolean> {
@@ -63,10 +65,8 @@ export class Conditions {
         return operand === "";
       case "-n":
         return operand !== "";
-      case "-v": {
-        const [, name = "", index] = /^([^[]*)(?:\[(.*)\])?$/s.exec(operand)!;
-        return valueOf(shell, name, index).text !== undefined;
-      }
+      case "-v":
+        return valueOf(shell, ...(await this.words.element(operand))).text !== undefined;
       case "-o":
         return shell.options.has(operand);
       case "-R":

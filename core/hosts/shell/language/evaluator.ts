@@ -14,7 +14,7 @@ import type { ShellHost } from "../world.ts";
 import { type BlockRunner, runBlock } from "./blocks.ts";
 import { Conditions } from "./conditions.ts";
 import { Expander } from "./expansion.ts";
-import { ExitJump, LineJump, LoopJump, ReturnJump, ShellError, SignalJump } from "./jumps.ts";
+import { ExitJump, LineJump, LoopJump, ReturnJump, ShellError, SignalJump, SumError } from "./jumps.ts";
 import { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
 import { Programs, type Start } from "./programs.ts";
@@ -72,6 +72,8 @@ export class Evaluator implements BlockRunner {
   readonly substitutions: Substitutions;
   /** by the reader, in the pipeline that runs */
   replaced: ReadonlyMap<Command, Replacement> = new Map();
+  /** a block that has not run, since one of its files could not be opened */
+  unopened: CommandNode | undefined;
 
   constructor(
     readonly shell: Shell,
@@ -83,7 +85,7 @@ export class Evaluator implements BlockRunner {
     this.scratch = new ScratchFiles(host.files);
     this.substitutions = new Substitutions(this, this.scratch);
     this.words = new Expander(shell, files, this.substitutions);
-    this.conditions = new Conditions(shell, host.files, files);
+    this.conditions = new Conditions(shell, host.files, files, this.words);
     this.lookup = new Lookup(programs, host.files);
     this.redirections = new Redirections(shell, host, this.words, (part) => this.substitutions.connect(part));
     this.programs = new Programs(host, this.lookup, processes, startShell);
@@ -188,12 +190,13 @@ export class Evaluator implements BlockRunner {
   /** Says what is wrong, and leaves as much as the error asks for. What is no error of the language is thrown on. */
   fail(thrown: unknown): void {
     const { shell } = this;
-    const error = isTooLong(thrown) ? new ShellError("xmalloc: cannot allocate memory", 2, "shell") : thrown;
+    const error = isTooLong(thrown) ? new ShellError("xmalloc: cannot allocate memory", 2, shell.typed ? "line" : "shell") : thrown;
     if (!(error instanceof ShellError)) throw error;
     shell.complain(error.message);
     shell.status = error.status;
     if (error.leaves === "command") return;
-    if (error.leaves === "line" || shell.typed) throw new LineJump(error.status);
+    if (error.leaves === "line" && shell.options.has("errexit") && !(error instanceof SumError)) throw new ExitJump(error.status);
+    if (error.leaves === "line" || shell.interactive) throw new LineJump(error.status);
     throw new ExitJump(shell.inline ? 127 : error.status);
   }
 
@@ -203,7 +206,11 @@ export class Evaluator implements BlockRunner {
       case "Command":
         return simple(this, node);
       case "Redirected":
-        return this.redirected(node.redirects, () => this.kindOf(node.command));
+        this.unopened = node;
+        return this.redirected(node.redirects, () => {
+          this.unopened = undefined;
+          return this.kindOf(node.command);
+        });
       case "BraceGroup":
         return this.statements(node.body.commands);
       case "Subshell":
@@ -259,9 +266,27 @@ export class Evaluator implements BlockRunner {
   async trace(words: readonly string[]): Promise<void> {
     const { shell } = this;
     const mark = shell.variables.text("PS4") ?? "+ ";
-    const start = /[$`\\]/.test(mark) ? (await this.words.document(documentOf(mark))).replace(/\n$/, "") : mark;
+    const start = /[$`\\]/.test(mark) ? await this.traceMark(mark) : mark;
     const to = Number(shell.variables.text("BASH_XTRACEFD") ?? 2);
     shell.say(to, `${start.slice(0, 1).repeat(shell.traced)}${start}${words.join(" ")}\n`);
+  }
+
+  /** `PS4='$(date) '`: what it runs is neither traced itself, nor does it count for `$?`. */
+  private async traceMark(mark: string): Promise<string> {
+    const { shell, substitutions } = this;
+    const [{ status, pipeStatus }, substituted] = [shell, substitutions.status];
+    shell.options.delete("xtrace");
+    try {
+      return (await this.words.document(documentOf(mark))).replace(/\n$/, "");
+    } catch (error) {
+      if (!(error instanceof ShellError)) throw error;
+      shell.complain(error.message);
+      return mark;
+    } finally {
+      shell.options.add("xtrace");
+      Object.assign(shell, { status, pipeStatus });
+      substitutions.status = substituted;
+    }
   }
 
   async call(argv: readonly string[], options: { readonly functions?: boolean; readonly builtins?: boolean } = {}): Promise<number> {

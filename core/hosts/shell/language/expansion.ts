@@ -9,7 +9,7 @@ import { assign, isMany, sumOf, type Value, valueOf } from "./parameters.ts";
 import { keysOf, type Variable } from "./variables.ts";
 import { declaredValue } from "./quote.ts";
 import type { Shell } from "./shell.ts";
-import { documentOf, wordOf } from "./syntax.ts";
+import { documentOf, indexIn, wordOf } from "./syntax.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 
 /** What the evaluator does for words. */
@@ -20,8 +20,8 @@ export interface Substitutions {
   place(part: ProcessSubstitutionPart): Promise<string>;
 }
 
-/** Where a word stands: in an assignment `~` counts behind each colon, too. */
-type Place = "word" | "assignment";
+/** Where a word stands: in an assignment `~` counts behind each colon, too, and so it does in an argument that looks like one (`dd of=~/a`). */
+type Place = "word" | "argument" | "assignment";
 
 const HOMES: Readonly<Record<string, string>> = { root: "/root" };
 
@@ -50,7 +50,7 @@ export class Expander {
       if (spread) await this.shell.process.turn();
       if (spread && this.shell.process.signal.aborted) throw new SignalJump(String(this.shell.process.signal.reason).replace(/^SIG/, ""));
       const fields = this.begin();
-      await this.add(typeof one === "string" ? wordOf(one) : one, fields, "text", "word");
+      await this.add(typeof one === "string" ? wordOf(one) : one, fields, "text", "argument");
       for (const { text, pattern } of fields.finished()) {
         if (pattern === undefined || this.shell.options.has("noglob")) found.push(text);
         else found.push(...(await this.names(text, pattern)));
@@ -190,7 +190,9 @@ export class Expander {
       const folder = home(match[1]!);
       return folder === undefined ? part : folder.replace(/[\\*?[\]() ]/g, "\\$&") + part.slice(match[0].length);
     };
-    if (place === "word") return first ? turned(text, true) : text;
+    const name = place === "argument" ? /^[A-Za-z_]\w*=/.exec(text)?.[0] : undefined;
+    if (name !== undefined) return name + this.homes(text.slice(name.length), true, "assignment", whole);
+    if (place !== "assignment") return first ? turned(text, true) : text;
     const parts = text.split(":");
     return parts.map((part, at) => (at === 0 && !first ? part : turned(part, at === parts.length - 1))).join(":");
   }
@@ -292,7 +294,7 @@ export class Expander {
         this.show({ text: target }, fields, quoted);
         return;
       }
-      [name, index] = this.named(name, index, part.text);
+      [name, index] = await this.named(name, index, part.text);
     }
     if (!/^(?:\w+|[@*#?$!-])$/.test(name)) throw new ShellError(`${part.text}: bad substitution`, 1, "line");
     if (part.prefix === "#") {
@@ -330,12 +332,12 @@ export class Expander {
   }
 
   /** `${!x}`: the variable that another one names. */
-  private named(name: string, index: string | undefined, text: string): [string, string | undefined] {
+  private async named(name: string, index: string | undefined, text: string): Promise<[string, string | undefined]> {
     const variable = this.shell.variables.get(name);
     const target = this.needed(name, index).text ?? "";
     const match = /^([A-Za-z_]\w*|\d+|[@*#?$!-])(?:\[(.*)\])?$/s.exec(target);
     if (match === null) throw new ShellError(variable === undefined ? `${text}: invalid indirect expansion` : `${target}: invalid variable name`, 1, "line");
-    return [match[1]!, match[2]];
+    return this.element(target);
   }
 
   private async operated(part: ParameterExpansionPart, name: string, index: string | undefined): Promise<Value> {
@@ -409,6 +411,15 @@ export class Expander {
     // `${@:0}` is the only way to $0
     const own = (name === "@" || name === "*") && offset === 0n && length === undefined ? chars.slice() : part;
     return { ...value, text: own.join(" "), many: own };
+  }
+
+  /** A name that comes as text, as in `unset 'map[$key]'`: the variable, and its brackets worked out. */
+  async element(text: string): Promise<[name: string, index: string | undefined]> {
+    const [, name = text, index] = /^(\w+)\[(.*)\]$/s.exec(text) ?? [];
+    // of `"map[$key]"` that is done already, whatever the key has in it
+    const isDone = index === undefined || !/[$`"'\\]/.test(index) || this.shell.variables.get(name)?.map?.has(index) === true;
+    const word = isDone ? undefined : indexIn(index);
+    return [name, word === undefined ? index : await this.index(name, word)];
   }
 
   /** What stands in brackets: a key as it is, a number still to be worked out. */

@@ -51,3 +51,10 @@ export class ShellError extends Error {
     super(message);
   }
 }
+
+/** Of errors that end a line, the one over which `set -e` ends no shell. */
+export class SumError extends ShellError {
+  constructor(message: string) {
+    super(message, 1, "line");
+  }
+}

@@ -48,10 +48,13 @@ export function valueOf(shell: Shell, name: string, index: string | undefined): 
   return { text: index === undefined ? shell.variables.text(name) : elementOf(shell, name, variable, index) };
 }
 
+/** Of `map['key']`, where no word has been read. */
+const bare = (index: string): string => index.replace(/^(['"])(.*)\1$/s, "$2");
+
 /** `declare -n x='list[1]'` */
 function itemOf(shell: Shell, name: string): [string, string] | undefined {
   const [, list, index] = /^(\w+)\[(.*)\]$/s.exec(shell.variables.target(name) ?? "") ?? [];
-  return list === undefined || index === undefined ? undefined : [list, index];
+  return list === undefined || index === undefined ? undefined : [list, bare(index)];
 }
 
 function special(shell: Shell, name: string): string | undefined {
@@ -71,7 +74,7 @@ function special(shell: Shell, name: string): string | undefined {
     case "0":
       return shell.name;
     case "_":
-      return shell.variables.text("_");
+      return shell.variables.text("_") ?? shell.name;
     default:
       return shell.positional[Number(name) - 1];
   }
@@ -90,10 +93,10 @@ function elementOf(shell: Shell, name: string, variable: Variable | undefined, i
 
 /** A sum whose `$` has been worked out. */
 export function sumOf(shell: Shell, expression: string): bigint {
-  const place = (name: string, index: string): string | number => (shell.variables.get(name)?.map === undefined ? Number(sumOf(shell, index)) : index);
+  const place = (name: string, index: string): string | number => (shell.variables.get(name)?.map === undefined ? Number(sumOf(shell, index)) : bare(index));
   return calculate(expression, {
     read: (name, index) => {
-      const { text } = valueOf(shell, name, index);
+      const { text } = valueOf(shell, name, index && bare(index));
       if (text === undefined && shell.options.has("nounset")) throw new ShellError(`${name}: unbound variable`, 1, "shell");
       return text;
     },

@@ -36,6 +36,7 @@ export async function background(run: Evaluator, statement: Statement, typed: bo
   process.inBackground = shell.interactive;
   if (!shell.interactive) child.shell.descriptors.set(0, givenInput(Buffer.alloc(0)));
   child.shell.single = statement.command.type === "Command";
+  if (child.shell.single) child.shell.traps.delete("ERR");
   const line = shell.source.text.slice(statement.command.pos, statement.command.end);
   const done = child.toEnd(() => list(child, statement.command, typed));
   const job = shell.jobs.add(line, process, done);
@@ -124,7 +125,7 @@ function startParts(run: Evaluator, { commands, operators }: Pipeline, leader: P
       if (next !== undefined) descriptors.set(1, next.writer);
       if (operators[at] === "|&") descriptors.set(2, descriptors.get(1)!);
     };
-    if (next === undefined && input !== undefined && shell.shopts.has("lastpipe") && !shell.typed) ends.push(lastHere(run, input, command));
+    if (next === undefined && input !== undefined && shell.shopts.has("lastpipe") && !shell.interactive) ends.push(lastHere(run, input, command));
     else ends.push(run.beside(prepare, (child) => child.command(command), leader));
   }
   shell.command = shell.source.text.slice(commands.at(-1)!.pos, commands.at(-1)!.end);

@@ -50,10 +50,10 @@ export class Redirections {
     if (redirection.type === "HereDoc") descriptors.set(number, givenInput(Buffer.from(await this.document(redirection))));
     else if (redirection.target === undefined) throw new ShellError("syntax error near unexpected token `newline'", 2);
     else if (redirection.type === "HereString") descriptors.set(number, givenInput(Buffer.from(`${await this.words.text(redirection.target)}\n`)));
-    else await this.file(redirection.operator, number, redirection.target, given === undefined);
+    else await this.file(redirection.operator, number, redirection.target);
   }
 
-  private async file(operator: string, number: number, target: Word, unnumbered: boolean): Promise<void> {
+  private async file(operator: string, number: number, target: Word): Promise<void> {
     const { descriptors } = this.shell;
     const [part] = target.parts ?? [];
     if (part?.type === "ProcessSubstitution" && target.parts!.length === 1) {
@@ -71,7 +71,7 @@ export class Redirections {
         if (source === undefined) throw new ShellError(`${name}: Bad file descriptor`);
         descriptors.set(number, source);
         if (moved[2] === "-" && Number(moved[1]) !== number) descriptors.delete(Number(moved[1]));
-      } else if (operator === ">&" && unnumbered) this.both(name, ">");
+      } else if (operator === ">&" && number === 1) this.both(name, ">");
       else throw new ShellError(`${name}: ambiguous redirect`);
       return;
     }

@@ -31,9 +31,9 @@ interface Asked {
 function read(argv: readonly string[], shell: Shell): Asked | string {
   const words = argv.slice(1);
   let [command, input] = [false, false];
-  while (/^[-+]./.test(words[0] ?? "")) {
+  while (/^(-|\+.)/.test(words[0] ?? "")) {
     const word = words.shift()!;
-    if (word === "--") break;
+    if (word === "--" || word === "-") break;
     if (word === "--version") return VERSION;
     if (/^--(login|norc|noprofile|posix|restricted|noediting|verbose)$/.test(word)) continue;
     if (word === "--rcfile" || word === "--init-file") words.shift();
@@ -44,7 +44,7 @@ function read(argv: readonly string[], shell: Shell): Asked | string {
         else if (letter === "s") input = true;
         else if (letter === "o" || letter === "O") {
           const name = words.shift() ?? "";
-          if (letter === "O") shell.shopts.add(name);
+          if (letter === "O") shell.shopts[word.startsWith("-") ? "add" : "delete"](name);
           else if (turnOption(shell.options, name, word.startsWith("-")) === undefined) return `bash: ${name}: invalid option name\n`;
         } else if (letter !== "l" && letter !== "i" && letter !== "r" && turnOption(shell.options, letter, word.startsWith("-")) === undefined)
           return `bash: ${word}: invalid option\n`;

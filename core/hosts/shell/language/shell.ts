@@ -73,6 +73,8 @@ export class Shell {
   command = "";
   /** traps that run now */
   trapped = 0;
+  /** what fails in the trap for ERR does not call it again */
+  inErrorTrap = false;
   /** that run within each other, by `eval`, `source` and traps */
   texts = 0;
   /** its commands are words of `bash -c` */
@@ -85,7 +87,7 @@ export class Shell {
   loops = 0;
   /** how many `+` stand in front of what `set -x` shows: one more in each `$( )` */
   traced = 0;
-  /** jobs are told of */
+  /** somebody sits at it: jobs are told of, and no error ends it */
   interactive = false;
   /** it has run to its end */
   ended = false;
@@ -97,7 +99,7 @@ export class Shell {
     public descriptors: Descriptors,
     public process: Process,
     public jobs: Jobs,
-    /** somebody types: errors name no line and end nothing */
+    /** its commands come one by one, and errors name no line */
     readonly typed: boolean,
   ) {}
 
@@ -146,7 +148,8 @@ export class Shell {
     copy.options = new Set(this.options);
     copy.shopts = new Set(this.shopts);
     copy.trapsShown = this.trapsShown ?? this.traps;
-    copy.traps = new Map([...this.traps].filter(([, action]) => action === ""));
+    copy.traps = new Map([...this.traps].filter(([name, action]) => action === "" || (name === "ERR" && this.options.has("errtrace"))));
+    copy.inErrorTrap = this.inErrorTrap;
     const { name, positional, pushed, lastPid, pid, calls, source, at, unminded, loops, traced, startedAt, command, inline, trapped, umask } = this;
     Object.assign(copy, { name, positional, pushed, lastPid, pid, calls, source, at, unminded, loops, traced, startedAt, command, inline, trapped, umask });
     copy.depth = this.depth + 1;

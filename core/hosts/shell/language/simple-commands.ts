@@ -44,19 +44,23 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
   const assignments = node.prefix.filter((part) => part.type === "Assignment");
   const { redirects } = node;
   if (argv.length === 0) {
-    await run.redirected(redirects, () => assign(run, assignments));
+    await assign(run, assignments);
+    await run.redirected(redirects, () => Promise.resolve());
     return;
   }
   const scope: Scope = new Map(Object.entries(replaced?.env ?? {}).map(([name, text]) => [name, { text, exported: true }]));
   for (const assignment of assignments) {
-    const one = await givenBy(assignment, run.words);
+    // each sees those in front of it
+    shell.variables.push(scope);
+    const one = await givenBy(assignment, run.words).finally(() => shell.variables.pop());
     if (typeof one.value !== "string") continue;
     const before = one.append ? (shell.variables.text(one.name) ?? "") : "";
     scope.set(one.name, { text: before + one.value, exported: true });
     if (shell.options.has("xtrace")) await run.trace([`${one.name}${one.append ? "+" : ""}=${traceQuoted(one.value)}`]);
   }
+  // before its redirections: `2>&1` catches what the command says, and not this
+  if (shell.options.has("xtrace")) await run.trace(argv.map(traceQuoted));
   const call = async (): Promise<void> => {
-    if (shell.options.has("xtrace")) await run.trace(argv.map(traceQuoted));
     // `$( )` and what else the words asked for has its own places
     shell.at = node.pos;
     await called(run, argv, { given: given.slice(1), scope });

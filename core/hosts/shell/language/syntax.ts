@@ -1,5 +1,5 @@
 /** Reading source text: is it whole, what does it say, and where does one command of a script end. The parser is unbash's. */
-import { type Assignment, type HereDoc, type HereDocBody, type ParsedScript, parse, type Word } from "unbash";
+import { type Assignment, type HereDoc, type HereDocBody, type ParsedScript, parse, type TestExpression, type Word } from "unbash";
 
 /** A text of commands and where it comes from: places in the tree are places in `text`. */
 export interface Source {
@@ -8,6 +8,8 @@ export interface Source {
   readonly line: number;
   /** how errors of its syntax name it: "eval: ", "-c: " */
   readonly label?: string;
+  /** aliases have been put in: `alias ls='ls -l'` counts once */
+  readonly isAliased?: boolean;
 }
 
 export type Reading =
@@ -44,9 +46,7 @@ export function readSource(source: string): Reading {
         at: /quote|backtick/.test(open) ? error.pos : text.length,
       };
     // the parser stands right behind a word that closes what was never opened
-    const closing = /^expected '(?:then|do|in)'$/.test(error.message)
-      ? /(?:^|[\s;])(fi|done|esac|then|do)$/.exec(text.slice(0, error.pos))?.[1]
-      : undefined;
+    const closing = /^expected '(?:then|do|in)'$/.test(error.message) ? /(?:^|[\s;])(fi|done|esac|then|do)$/.exec(text.slice(0, error.pos))?.[1] : undefined;
     if (closing !== undefined) return { kind: "wrong", message: `syntax error near unexpected token \`${closing}'`, at: error.pos - closing.length };
     // the parser shows where an empty block begins: one that a command would mend has not ended yet
     const isEmptyYet = error.message.startsWith("expected command in ") && parse(`${text}:\n`).errors?.[0]?.pos !== error.pos;
@@ -119,6 +119,19 @@ export function listIn(text: string): Assignment | undefined {
   if (!/^\(.*\)$/s.test(text)) return undefined;
   const [statement] = parse(`list=${text}`).commands;
   return statement?.command.type === "Command" ? statement.command.prefix.find((part) => part.type === "Assignment") : undefined;
+}
+
+/** What stands in the brackets of `name[...]`. @returns undefined where that is no word, as with a quote that does not end */
+export function indexIn(text: string): Word | undefined {
+  const { commands, errors } = parse(`name[${text}]=`);
+  const first = errors === undefined && commands[0]?.command.type === "Command" ? commands[0].command.prefix[0] : undefined;
+  return first?.type === "Assignment" && first.index?.text === text ? first.index : undefined;
+}
+
+/** What stands between `[[` and `]]`. */
+export function conditionIn(text: string): TestExpression | undefined {
+  const { commands, errors } = parse(`[[ ${text} ]]`);
+  return errors === undefined && commands[0]?.command.type === "TestCommand" ? commands[0].command.expression : undefined;
 }
 
 const WORDS_MAX = 2000;

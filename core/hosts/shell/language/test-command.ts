@@ -5,6 +5,7 @@ import { Expression } from "../../../programs/text/expression.ts";
 import { ShellError } from "./jumps.ts";
 import { matches, unquoted } from "./patterns.ts";
 import { traceQuoted } from "./quote.ts";
+import { conditionIn } from "./syntax.ts";
 
 export async function holds(node: TestExpression, run: Runner): Promise<boolean> {
   const { words, conditions, shell } = run;
@@ -17,6 +18,10 @@ export async function holds(node: TestExpression, run: Runner): Promise<boolean>
       for (const operand of node.operands) if ((await holds(operand, run)) === (node.operator === "||")) return node.operator === "||";
       return node.operator === "&&";
     case "TestUnary": {
+      // the parser takes `[[ !(a == b) ]]` for a pattern, as bash does only after `shopt -s extglob`
+      const negated = node.operand.pos === node.pos && !shell.shopts.has("extglob") ? /^!(\(.*\))$/s.exec(node.operand.text)?.[1] : undefined;
+      const inner = negated === undefined ? undefined : conditionIn(negated);
+      if (inner !== undefined) return !(await holds(inner, run));
       const operand = await words.text(node.operand);
       await trace(run, [node.operator, operand]);
       return conditions.unary(node.operator, operand);

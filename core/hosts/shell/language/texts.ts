@@ -51,7 +51,7 @@ export async function runText(run: Evaluator, source: Source): Promise<number> {
 
 async function lines(run: Evaluator, statements: readonly Statement[]): Promise<void> {
   const { shell } = run;
-  const { text, line } = shell.source;
+  const { text, line, isAliased = false } = shell.source;
   let [shown, left] = [0, 0];
   for (const statement of statements) {
     // an error has ended its line
@@ -62,9 +62,9 @@ async function lines(run: Evaluator, statements: readonly Statement[]): Promise<
     shown = end;
     try {
       const own = text.slice(statement.pos, statement.end);
-      const meant = shell.shopts.has("expand_aliases") && !shell.typed ? withAliases(own, shell.aliases) : own;
+      const meant = shell.shopts.has("expand_aliases") && !isAliased ? withAliases(own, shell.aliases) : own;
       if (meant === own) await run.statement(statement, false);
-      else await run.runText({ text: meant, line: lineAt({ text, line }, statement.pos) });
+      else await run.runText({ text: meant, line: lineAt({ text, line }, statement.pos), isAliased: true });
     } catch (jump) {
       if (!(jump instanceof LineJump)) throw jump;
       shell.status = jump.status;

@@ -20,15 +20,15 @@ export async function mind(run: Evaluator, node: PipelineNode): Promise<void> {
   const { shell } = run;
   if (shell.status === 0 || shell.unminded > 0) return;
   const kind = node.type === "Redirected" ? node.command.type : node.type;
-  if (!["Command", "Pipeline", "Subshell", "TestCommand", "ArithmeticCommand"].includes(kind)) return;
+  if (!["Command", "Pipeline", "Subshell", "TestCommand", "ArithmeticCommand"].includes(kind) && run.unopened !== node) return;
   const { status } = shell;
   const action = shell.traps.get("ERR");
-  if (action !== undefined && action !== "" && (shell.calls.length === 0 || shell.options.has("errtrace"))) {
+  if (action !== undefined && action !== "" && !shell.inErrorTrap && (shell.calls.length === 0 || shell.options.has("errtrace"))) {
     // for $LINENO: what failed in a copy of the shell has not moved this one
     if (node.type === "Pipeline") shell.at = node.commands.at(-1)!.pos;
     else if (kind === "Subshell") shell.at = node.end - 1;
-    shell.unminded++;
-    await trap(run, action).finally(() => shell.unminded--);
+    shell.inErrorTrap = true;
+    await trap(run, action).finally(() => (shell.inErrorTrap = false));
     shell.status = status;
   }
   if (shell.options.has("errexit")) throw new ExitJump(status);

@@ -1,6 +1,6 @@
 /** Variables of a shell: text, lists and maps with their attributes, in the scopes of functions. */
 import { ShellError } from "./jumps.ts";
-import { declaredValue } from "./quote.ts";
+import { declaredValue, traceQuoted } from "./quote.ts";
 
 export interface Attributes {
   exported?: boolean;
@@ -144,7 +144,9 @@ export class Variables {
     const scope = this.scopes.at(-1)!;
     if (options.local === true && this.find(name)?.readonly === true) throw new ShellError(`${name}: readonly variable`);
     if (options.local === true && this.scopes.length > 1 && !scope.has(name)) scope.set(name, this.find(name)?.exported === true ? { exported: true } : {});
-    const variable = this.own(name, attributes.reference !== undefined);
+    // what is read-only can still be exported, or be called so again
+    const keepsValue = Object.entries(attributes).every(([attribute, on]) => attribute === "exported" || (attribute === "readonly" && on));
+    const variable = this.own(name, attributes.reference !== undefined, keepsValue);
     if (options.kind === "list" && variable.map === undefined) listOf(variable);
     if (options.kind === "map" && variable.map === undefined) {
       if (variable.list !== undefined) throw new ShellError(`${name}: cannot convert indexed to associative array`);
@@ -228,7 +230,7 @@ export class Variables {
   }
 
   /** The variable itself, ready to be changed. @param asIs of a reference, it and not what it names */
-  private own(name: string, asIs = false): Variable {
+  private own(name: string, asIs = false, keepsValue = false): Variable {
     for (let at = this.scopes.length - 1; at >= 0; at--) {
       const scope = this.scopes[at]!;
       const variable = scope.get(name);
@@ -236,9 +238,9 @@ export class Variables {
       if (!asIs && variable.reference === true && variable.text !== undefined) {
         const target = this.resolved(name);
         if (target === undefined) throw new ShellError(`warning: ${name}: circular name reference`, 1, "line");
-        return this.own(target);
+        return this.own(target, false, keepsValue);
       }
-      if (variable.readonly === true) throw new ShellError(`${name}: readonly variable`, 1, "line");
+      if (variable.readonly === true && !keepsValue) throw new ShellError(`${name}: readonly variable`, 1, "line");
       if (variable.shared !== true) return variable;
       const copy: Variable = { ...variable, shared: false };
       if (variable.list !== undefined) copy.list = variable.list.slice();
@@ -296,7 +298,16 @@ function flagsOf(variable: Variable): string {
 
 /** A line of `declare -p`. */
 export function declaration(name: string, variable: Variable): string {
-  const start = `declare -${flagsOf(variable) || "-"} ${name}`;
+  return withValue(`declare -${flagsOf(variable) || "-"} ${name}`, variable, declaredValue);
+}
+
+/** What `set` and `declare` print when they are told nothing. */
+export function listing(variables: Variables): string {
+  const lines = variables.names().map((name) => withValue(name, variables.itself(name) ?? {}, traceQuoted));
+  return lines.flatMap((line) => (line.includes("=") ? [`${line}\n`] : [])).join("");
+}
+
+function withValue(start: string, variable: Variable, quoted: (text: string) => string): string {
   if (variable.list !== undefined) {
     const elements = Object.entries(variable.list).map(([at, text]) => `[${at}]=${declaredValue(text)}`);
     return `${start}=(${elements.join(" ")})`;
@@ -305,5 +316,5 @@ export function declaration(name: string, variable: Variable): string {
     const elements = [...variable.map].map(([key, text]) => `[${/^\w+$/.test(key) ? key : declaredValue(key)}]=${declaredValue(text)} `);
     return `${start}=(${elements.join("")})`;
   }
-  return variable.text === undefined ? start : `${start}=${declaredValue(variable.text)}`;
+  return variable.text === undefined ? start : `${start}=${quoted(variable.text)}`;
 }

@@ -3,7 +3,7 @@ import { givenBy } from "../assignments.ts";
 import { ShellError } from "../jumps.ts";
 import { store, sumOf } from "../parameters.ts";
 import { listIn } from "../syntax.ts";
-import { type Attributes, declaration, type Given } from "../variables.ts";
+import { type Attributes, declaration, type Given, listing } from "../variables.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 
 const ATTRIBUTES: Readonly<Record<string, keyof Attributes>> = {
@@ -131,7 +131,11 @@ async function withLists({ given, run }: BuiltinCall): Promise<readonly (string 
   return read;
 }
 
-const declare = async (call: BuiltinCall): Promise<number> => declared(call, await withLists(call), "", true);
+async function declare(call: BuiltinCall): Promise<number> {
+  if (call.argv.length > 1 || call.argv[0] === "local") return declared(call, await withLists(call), "", true);
+  call.out(listing(call.shell.variables));
+  return 0;
+}
 
 function local(call: BuiltinCall): number | Promise<number> {
   const { shell, given, fail } = call;
@@ -155,20 +159,19 @@ function exports(call: BuiltinCall): number {
   return 0;
 }
 
-function unset({ argv, shell }: BuiltinCall): number {
+async function unset({ argv, shell, run }: BuiltinCall): Promise<number> {
   const flags = argv
     .slice(1)
     .filter((word) => /^-[fvn]+$/.test(word))
     .join("");
   let status = 0;
   for (const word of argv.slice(1).filter((one) => !/^-[fvn]+$/.test(one))) {
-    const [, name, index] = /^([A-Za-z_]\w*)(?:\[([\s\S]*)\])?$/.exec(word) ?? [];
-    if (flags.includes("f")) shell.functions.delete(word);
-    else if (name === undefined) shell.functions.delete(word);
+    const [name, index] = await run.words.element(word);
+    if (flags.includes("f") || !NAME.test(name)) shell.functions.delete(word);
     else if (index !== undefined) {
       const isMap = shell.variables.get(name)?.map !== undefined;
       if (/^[@*]$/.test(index) && !isMap) shell.variables.unset(name);
-      else shell.variables.unsetElement(name, isMap ? index.replace(/^(['"])(.*)\1$/s, "$2") : Number(sumOf(shell, index)));
+      else shell.variables.unsetElement(name, isMap ? index : Number(sumOf(shell, index)));
     } else if (shell.variables.itself(name) === undefined && !flags.includes("v")) shell.functions.delete(name);
     else {
       try {
@@ -209,7 +212,7 @@ function getopts({ argv, shell }: BuiltinCall): number {
     return 2;
   }
   const words = given.length > 0 ? given : shell.positional;
-  const at = Number(shell.variables.text("OPTIND") ?? 1);
+  const at = Math.min(Number(shell.variables.text("OPTIND") ?? 1), words.length + 1);
   const before = places.get(shell);
   let letter = before?.word === at ? before.letter : 1;
   const set = (found: string, value: string | undefined, next: number): void => {

@@ -1,4 +1,6 @@
 /** What leads from one command to another: break, return, exit, eval, source, exec, command, type and their like. */
+import { posix } from "node:path";
+import { statAt } from "../../../../ground/platform/node/in-the-way.ts";
 import { ExitJump, LoopJump, ReturnJump } from "../jumps.ts";
 import { BUILT_IN, SHELLS } from "../programs.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
@@ -70,15 +72,17 @@ async function rest(shell: BuiltinCall["shell"]): Promise<string> {
   return Buffer.concat(parts).toString("utf8");
 }
 
-function onPath(name: string, { lookup, shell }: BuiltinCall["run"]): string | undefined {
-  const found = lookup.find(name, shell.variables.text("PATH"), shell.cwd);
-  return found.kind === "script" ? found.path : undefined;
+/** It need not be a program. */
+function onPath(name: string, { host, shell }: BuiltinCall["run"]): string | undefined {
+  const paths = (shell.variables.text("PATH") ?? "").split(":").map((folder) => `${folder || "."}/${name}`);
+  return paths.find((path) => statAt(host.files, posix.resolve(shell.cwd, path))?.isFile() === true);
 }
 
 async function exec({ argv, run, shell, fail }: BuiltinCall): Promise<number> {
   const words = argv.slice(1);
   while (/^-[cl]+$/.test(words[0] ?? "")) words.shift();
   if (words[0] === "-a") words.splice(0, 2);
+  if (words[0] === "--") words.shift();
   if (words.length === 0) return 0;
   const name = words[0]!;
   const found = SHELLS.has(name) || BUILT_IN.has(name) ? undefined : run.lookup.find(name, shell.variables.text("PATH"), shell.cwd);

@@ -26,6 +26,7 @@ function go(call: BuiltinCall, name: string): string | undefined {
     return fileError(error);
   }
   shell.variables.set("OLDPWD", shell.cwd);
+  shell.variables.declare("OLDPWD", { exported: true });
   shell.variables.set("PWD", path);
   shell.cwd = path;
   return undefined;

@@ -3,7 +3,7 @@ import { mustFit } from "../../../../programs/text/input.ts";
 import { Arguments } from "../../../../programs/text/getopt.ts";
 import { pause } from "../../../../ground/platform/pause.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
-import { sumOf } from "../parameters.ts";
+import { assign } from "../parameters.ts";
 import { quote } from "../quote.ts";
 import type { OpenFile } from "../streams.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
@@ -71,7 +71,7 @@ function fieldsOf(text: string, separators: string, count: number): string[] {
   return [...fields, rest.replaceAll(MARK, "")];
 }
 
-async function read({ argv, shell, fail }: BuiltinCall): Promise<number> {
+async function read({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   const names: string[] = [];
   const flags: Record<string, string> = {};
   for (let at = 1; at < argv.length; at++) {
@@ -122,11 +122,7 @@ async function read({ argv, shell, fail }: BuiltinCall): Promise<number> {
     return status;
   }
   const fields = names.length === 0 || flags["N"] !== undefined ? [line.replaceAll(MARK, "")] : fieldsOf(line, separators, names.length);
-  for (const [at, name] of (names.length === 0 ? ["REPLY"] : names).entries()) {
-    const [, variable = name, index] = /^([^[]+)\[(.*)\]$/s.exec(name) ?? [];
-    if (index === undefined) shell.variables.set(variable, fields[at] ?? "");
-    else shell.variables.setElement(variable, shell.variables.get(variable)?.map === undefined ? Number(sumOf(shell, index)) : index, fields[at] ?? "");
-  }
+  for (const [at, name] of (names.length === 0 ? ["REPLY"] : names).entries()) assign(shell, ...(await run.words.element(name)), fields[at] ?? "");
   return status;
 }
 
@@ -177,7 +173,7 @@ async function mapfile({ argv, shell, run, fail }: BuiltinCall): Promise<number>
     const piece = await upTo(shell.process, file, end, Infinity, shell.process.signal).catch((): Piece => ({ bytes: Buffer.alloc(0), end: undefined }));
     if (shell.process.signal.aborted) return 1;
     if (piece.end === undefined && piece.bytes.length === 0) break;
-    const line = piece.bytes.toString("utf8") + (flags["t"] === undefined && piece.end !== undefined ? String.fromCharCode(end) : "");
+    const line = piece.bytes.toString("utf8") + (flags["t"] === undefined && piece.end !== undefined && end !== 0 ? String.fromCharCode(end) : "");
     if (skipped > 0) skipped--;
     else {
       lines.push(line);

@@ -24,7 +24,7 @@ function echo({ argv, shell, out }: BuiltinCall): number {
   return 0;
 }
 
-function printf({ argv, shell, out, fail }: BuiltinCall): number {
+function printf({ argv, shell, run, out, fail }: BuiltinCall): number | Promise<number> {
   let args = argv.slice(1);
   let name: string | undefined;
   if (/^-v./.test(args[0] ?? "")) name = args.shift()!.slice(2);
@@ -41,13 +41,16 @@ function printf({ argv, shell, out, fail }: BuiltinCall): number {
   }
   const { text, errors } = printed(format, values, shell.variables.text("TZ"));
   for (const error of errors) fail(error);
-  if (name === undefined) out(bytesOf(text));
-  else {
-    const [, variable = name, index] = /^([^[]+)\[(.*)\]$/s.exec(name) ?? [];
+  const status = errors.length > 0 ? 1 : 0;
+  if (name === undefined) {
+    out(bytesOf(text));
+    return status;
+  }
+  return run.words.element(name).then(([variable, index]) => {
     if (!/^[A-Za-z_]\w*$/.test(variable)) return fail(`\`${name}': not a valid identifier`, 2);
     assign(shell, variable, index, text);
-  }
-  return errors.length > 0 ? 1 : 0;
+    return status;
+  });
 }
 
 export const output: Builtins = { echo, printf };

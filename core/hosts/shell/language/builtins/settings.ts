@@ -1,5 +1,7 @@
 /** set, shopt, alias and trap: how the shell goes on from here. */
-import { declaredValue, traceQuoted, wholeQuoted } from "../quote.ts";
+import { wholeQuoted } from "../quote.ts";
+import { SIGNALS } from "../signals.ts";
+import { listing } from "../variables.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 
 const OPTIONS: readonly (readonly [string, string])[] = [
@@ -48,22 +50,14 @@ export function turnOption(options: Set<string>, name: string, on: boolean): boo
 function set({ argv, shell, out }: BuiltinCall): number {
   const words = argv.slice(1);
   if (words.length === 0) {
-    for (const name of shell.variables.names()) {
-      const variable = shell.variables.get(name);
-      if (variable?.text !== undefined) out(`${name}=${traceQuoted(variable.text)}\n`);
-      else if (variable?.list !== undefined)
-        out(
-          `${name}=(${Object.entries(variable.list)
-            .map(([at, text]) => `[${at}]=${declaredValue(text)}`)
-            .join(" ")})\n`,
-        );
-    }
+    out(listing(shell.variables));
     return 0;
   }
   while (words.length > 0) {
     const word = words[0]!;
     if (word === "--" || word === "-") {
       words.shift();
+      if (word === "-") for (const name of ["xtrace", "verbose"]) shell.options.delete(name);
       if (word === "--" || words.length > 0) shell.positional = words;
       return 0;
     }
@@ -157,7 +151,7 @@ function umask({ argv, shell, out, fail }: BuiltinCall): number {
 }
 
 function alias({ argv, shell, out, fail }: BuiltinCall): number {
-  const words = argv.slice(1).filter((word) => word !== "-p");
+  const words = argv.slice(1).filter((word) => word !== "-p" && word !== "--");
   let status = 0;
   const show = (name: string): void => out(`alias ${name}=${wholeQuoted(shell.aliases.get(name)!)}\n`);
   if (words.length === 0) for (const name of [...shell.aliases.keys()].sort()) show(name);
@@ -173,32 +167,17 @@ function alias({ argv, shell, out, fail }: BuiltinCall): number {
 function unalias({ argv, shell, fail }: BuiltinCall): number {
   if (argv.includes("-a")) shell.aliases.clear();
   let status = 0;
-  for (const name of argv.slice(1).filter((word) => word !== "-a")) if (!shell.aliases.delete(name)) status = fail(`${name}: not found`);
+  for (const name of argv.slice(1).filter((word) => word !== "-a" && word !== "--")) if (!shell.aliases.delete(name)) status = fail(`${name}: not found`);
   return status;
 }
 
-const NUMBERS: Readonly<Record<string, string>> = {
-  0: "EXIT",
-  1: "HUP",
-  2: "INT",
-  3: "QUIT",
-  9: "KILL",
-  10: "USR1",
-  12: "USR2",
-  13: "PIPE",
-  14: "ALRM",
-  15: "TERM",
-};
 const CONDITIONS = ["EXIT", "ERR", "DEBUG", "RETURN"];
-const SIGNALS =
-  "HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM PROF WINCH IO PWR SYS".split(
-    " ",
-  );
 
 function trap({ argv, shell, out, fail }: BuiltinCall): number {
   const words = argv[1] === "--" ? argv.slice(2) : argv.slice(1);
   const nameOf = (word: string): string | undefined => {
-    const name = NUMBERS[word] ?? word.toUpperCase().replace(/^SIG/, "");
+    if (/^\d+$/.test(word)) return ["EXIT", ...SIGNALS][Number(word)];
+    const name = word.toUpperCase().replace(/^SIG/, "");
     return CONDITIONS.includes(name) || SIGNALS.includes(name) ? name : undefined;
   };
   const order = ["EXIT", ...SIGNALS, ...CONDITIONS.slice(1)];
