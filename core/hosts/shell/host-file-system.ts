@@ -50,6 +50,9 @@ function described(stats: Stats): FileInfo {
   return { isFile: stats.isFile(), isDirectory: stats.isDirectory(), isSymbolicLink: stats.isSymbolicLink(), mode, size, mtime, dev, ino };
 }
 
+/** Where an empty name leads: no process has this number. */
+const NOWHERE = "/proc/0";
+
 const whole = (path: string): string => posix.resolve("/", path);
 
 export class HostFileSystem {
@@ -73,7 +76,7 @@ export class HostFileSystem {
   }
 
   resolvePath(base: string, path: string): string {
-    return posix.resolve("/", base, path);
+    return path === "" ? NOWHERE : posix.resolve("/", base, path);
   }
 
   async exists(path: string): Promise<boolean> {

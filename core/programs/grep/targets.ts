@@ -42,7 +42,7 @@ export function* targetsOf(options: GrepOptions, io: ProgramIo, complain: (text:
 
   if (files.length === 0 && directories === "recurse") return yield* inside(".", "");
   for (const name of files.length === 0 ? ["-"] : files) {
-    const info = isStandardInput(name) || name === "/dev/null" ? undefined : statSync(io.path(name), { throwIfNoEntry: false });
+    const info = isStandardInput(name) || name === "/dev/null" || name === "" ? undefined : statSync(io.path(name), { throwIfNoEntry: false });
     if (info?.isDirectory() === true) {
       if (isLeftOut(name.replace(/(?<=.)\/+$/, ""), folders, false)) continue;
       if (directories === "recurse") yield* inside(name, name);

@@ -83,7 +83,7 @@ export class Input {
 
   private open(): AsyncGenerator<Buffer> | undefined {
     for (let file = this.files.shift(); file !== undefined; file = this.files.shift()) {
-      const info = isStandardInput(file) || file === "/dev/null" ? undefined : statSync(this.io.path(file), { throwIfNoEntry: false });
+      const info = isStandardInput(file) || file === "/dev/null" || file === "" ? undefined : statSync(this.io.path(file), { throwIfNoEntry: false });
       if (info === undefined && !isStandardInput(file) && file !== "/dev/null") this.complain(`can't read ${file}: No such file or directory`);
       else if (this.options.inPlace !== undefined && info?.isFile() !== true) throw new SedError(`couldn't edit ${file}: not a regular file`);
       else {

@@ -194,3 +194,22 @@ mkdir d; echo secret > d/key; ln d/key twin; shred -n 1 d/key; wc -c < twin; gre
 echo abcdef > b; shred -n0 -z -s 2 b; od -An -c b; shred -v --remove=unlink -n0 b; : > e; shred -v e
 ### what is named twice takes room once
 mkdir d; head -c 10000 /dev/zero > d/f; du -cb d/f d/f; du -clb d/f d/f
+### a variable that is not set names no file, and not the folder that one is in
+mkdir d; echo x > a; echo x > d/b
+try() { "$@" > /dev/null 2>&1 < /dev/null; echo "$* $?"; }
+try find "$DIR" -type f -delete; try rm -rf "$DIR"; try rm "$DIR"; try rmdir "$DIR"
+try mv a "$DIR"; try cp a "$DIR"; try cp -r "$DIR" copy; try install a "$DIR"; try ln -s a "$DIR"
+try mkdir -p "$DIR"; try touch "$DIR"; try chmod -R 700 "$DIR"; try gzip -r "$DIR"; try tar -cf /dev/null "$DIR"
+try ls "$DIR"; try stat "$DIR"; try du -s "$DIR"; try df "$DIR"; try grep -r x "$DIR"; try sed -i s/x/y/ "$DIR"
+try diff -r "$DIR" d; try sha256sum "$DIR"; try wc "$DIR"; try flock "$DIR" true
+find "$DIR" -name a; cat "$DIR"
+### dd cuts a file behind what it writes, unless it is told not to
+for name in cut kept; do printf 0123456789 > $name; done
+printf ab | dd of=cut bs=1 seek=2 status=none
+printf ab | dd of=kept bs=4 seek=2 oflag=seek_bytes conv=notrunc status=none
+printf cd | dd of=kept oflag=append conv=notrunc status=noxfer
+dd if=kept bs=4096 skip=1 count=3 iflag=skip_bytes,count_bytes status=none; echo
+printf abc | dd bs=8 conv=sync status=none | wc -c
+dd if=kept of=missing conv=nocreat; truncate -s 1m large; stat -c %s large
+### cmp -s says nothing of a missing file either
+touch a; cmp -s a missing; echo $?

@@ -316,3 +316,7 @@ diff -I 'rev=1$' a b; echo "code $?"
 diff -I '\(' a b 2> /dev/null; echo "code $?"
 ### files that are called as the parts of an object
 echo one > constructor; echo two > toString; cat constructor toString; wc -l constructor; grep -c o toString; sha256sum constructor
+### seq -w keeps the zeros that were written
+for n in $(seq -w 01 03); do echo "etcd-$n"; done; seq -w 8 -4 004; seq -w 9 10
+### xargs with a limit of bytes, and with a word that ends its input
+echo one two three | xargs -s 13 echo; echo one two three | xargs -s 12 echo; printf 'a b\nEND c\nd\n' | xargs -E END

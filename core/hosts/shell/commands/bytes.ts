@@ -28,25 +28,33 @@ const dd: ShellCommand = async (io, shell) => {
     io.stderr.write(wrong === undefined ? "dd: invalid number\n" : `dd: unrecognized operand ‘${wrong}’\nTry 'dd --help' for more information.\n`);
     return 1;
   }
+  const said = (operand: string, word: string): boolean => given.get(operand)?.split(",").includes(word) === true;
+  const unit = (operand: string, flag: string): number => (said(operand, flag) ? 1 : bs);
   const started = Date.now();
-  const limit = given.has("count") ? count * bs : Number.POSITIVE_INFINITY;
+  const limit = given.has("count") ? count * unit("iflag", "count_bytes") : Number.POSITIVE_INFINITY;
   const of = given.get("of");
-  const truncates = !(given.get("conv") ?? "").includes("notrunc");
-  const syncsEach = /\bd?sync\b/.test(given.get("oflag") ?? "");
+  const syncsEach = said("oflag", "sync") || said("oflag", "dsync");
+  let start = seek * unit("oflag", "seek_bytes");
   let target: number | undefined;
   let total = 0;
   let doing = `failed to open '${of}'`;
   let code = 0;
   try {
-    if (of !== undefined && of !== "/dev/null") target = openMade(io, of, (truncates && seek === 0) || !existsSync(io.path(of)) ? "w" : "r+");
+    if (of !== undefined && of !== "/dev/null") {
+      target = openMade(io, of, existsSync(io.path(of)) || said("conv", "nocreat") ? "r+" : "w");
+      // whoever forgets notrunc loses all behind the place that was to be changed
+      if (!said("conv", "notrunc")) truncateSync(io.path(of), start);
+      if (said("oflag", "append")) start = statOf(io, of)?.size ?? 0;
+    }
     doing = `failed to open '${given.get("if")}'`;
-    for await (const part of inputOf(given.get("if") ?? "-", io, skip * bs, limit)) {
+    const input = inputOf(given.get("if") ?? "-", io, skip * unit("iflag", "skip_bytes"), limit);
+    for await (const part of said("conv", "sync") ? padded(input, bs) : input) {
       doing = `error writing '${of}'`;
       for (let rest = part; rest.length > 0 && !io.signal.aborted;) {
         const block = syncsEach ? rest.subarray(0, bs - (total % bs)) : rest;
         if (target !== undefined) {
           mustHaveSpace(shell);
-          writeWhole(target, block, seek * bs + total);
+          writeWhole(target, block, start + total);
           if (syncsEach && (total + block.length) % bs === 0) await syncFile(shell, target, io.signal);
         } else if (of === undefined) io.stdout.write(block);
         total += block.length;
@@ -70,7 +78,8 @@ const dd: ShellCommand = async (io, shell) => {
     if (target !== undefined) closeSync(target);
   }
   // as bytes: after a signal, text counts as a complaint about it and is not shown
-  if (given.get("status") !== "none") io.stderr.write(Buffer.from(report(total, bs, (Date.now() - started) / 1000 || 0.001)));
+  const told = report(total, bs, (Date.now() - started) / 1000 || 0.001);
+  if (!said("status", "none")) io.stderr.write(Buffer.from(said("status", "noxfer") ? told.replace(/.*\n$/, "") : told));
   return code;
 };
 
@@ -101,6 +110,16 @@ async function* inputOf(name: string, io: ProgramIo, from: number, limit: number
     if (isStandardInput(name)) io.stdin.unread?.(part.subarray(end));
     return;
   }
+}
+
+/** With zeros up to a whole block. */
+async function* padded(input: AsyncIterable<Buffer>, bs: number): AsyncGenerator<Buffer> {
+  let size = 0;
+  for await (const part of input) {
+    size += part.length;
+    yield part;
+  }
+  if (size % bs !== 0) yield Buffer.alloc(bs - (size % bs));
 }
 
 /** `10K`, `+5`, `-5`, `<5` (at most), `>5` (at least), `/5` and `%5` (a multiple, below or above) */

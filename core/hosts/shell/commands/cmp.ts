@@ -99,6 +99,9 @@ async function cmp(call: Tool): Promise<number> {
   const other = new Side(call, second, bytesOf(skipSecond ?? b ?? a!) ?? 0);
   try {
     return await compare(call, one, other, bytesOf(call.value("n") ?? "") ?? Infinity);
+  } catch (error) {
+    if (error instanceof Refusal && call.has("s")) return 2;
+    throw error;
   } finally {
     await Promise.all([one.close(), other.close()]);
   }

@@ -47,7 +47,9 @@ async function seq(call: Tool): Promise<number> {
   const scale = 10 ** Math.max(places, decimals(to));
   const [first, by, last] = [from, step, to].map((text) => Math.round(Number(text.replace(/inf.*/, "Infinity")) * scale)) as [number, number, number];
   const plain = (value: number): string => (value / scale).toFixed(places);
-  const width = call.has("w") ? Math.max(plain(first).length, plain(last).length) : 0;
+  // `seq -w 01 03`: zeros that were written in front count
+  const written = [from, to].map((text) => (/^-?0\d+/.exec(text)?.[0].length ?? 0) + (places > 0 ? places + 1 : 0));
+  const width = call.has("w") ? Math.max(plain(first).length, plain(last).length, ...written) : 0;
   const shown = (value: number): string => {
     if (format !== undefined) return formatted(format, value / scale);
     const text = plain(value);

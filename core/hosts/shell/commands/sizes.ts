@@ -4,7 +4,7 @@ const LETTERS = "KMGTPE";
 
 /** @returns undefined where it is none */
 export function bytesOf(text: string): number | undefined {
-  const [, digits, unit = "", kind = ""] = /^(\d+)(?:([bcwkKMGTPE])(B|iB)?)?$/.exec(text) ?? [];
+  const [, digits, unit = "", kind = ""] = /^(\d+)(?:([bcwkKmMgGtTPE])(B|iB)?)?$/.exec(text) ?? [];
   if (digits === undefined) return undefined;
   const plain = { b: 512, c: 1, w: 2 }[unit];
   if (plain !== undefined) return kind === "" ? Number(digits) * plain : undefined;

@@ -5,7 +5,7 @@ import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { linesOf, Refusal, type Tool, tool } from "./tool.ts";
 import { named } from "./quoted.ts";
-import { statSync } from "../../../ground/platform/rights/fs.ts";
+import { statOf } from "./own-path.ts";
 
 const COLUMNS = ["l", "w", "m", "c", "L"] as const;
 type Counts = Readonly<Record<(typeof COLUMNS)[number], number>>;
@@ -50,7 +50,7 @@ async function counted(pieces: AsyncIterable<Buffer>, isWanted: (column: keyof C
 function widthFor(call: Tool, files: readonly string[], columns: number): number {
   if (files.length === 0) return columns === 1 ? 1 : 7;
   if (files.length === 1 && columns === 1) return 1;
-  const found = files.map((file) => (file === "-" ? undefined : statSync(call.io.path(file), { throwIfNoEntry: false })));
+  const found = files.map((file) => (file === "-" ? undefined : statOf(call.io, file)));
   const least = found.some((one, at) => (one === undefined ? files[at] === "-" : !one.isFile())) ? 7 : 1;
   return Math.max(least, String(found.reduce((sum, one) => sum + (one?.isFile() === true ? one.size : 0), 0)).length);
 }

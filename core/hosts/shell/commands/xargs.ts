@@ -12,12 +12,18 @@ interface Options {
   readonly place: string | undefined;
   readonly most: number;
   readonly lines: number;
+  /** of a command's words */
+  readonly bytes: number;
+  /** at this word the input ends */
+  readonly last: string | undefined;
   readonly quiet: boolean;
   readonly shown: boolean;
   readonly side: number;
   readonly file: string | undefined;
   readonly command: readonly string[];
 }
+
+const BYTES_MAX = 128 * 1024;
 
 const SPEC = "+n,max-args: L,max-lines: P,max-procs: I: i:: replace:: d,delimiter: a,arg-file: l:: s: E: 0,null r,no-run-if-empty t,verbose x,exit p";
 
@@ -45,6 +51,8 @@ function read(argv: readonly string[]): Options | string {
     place: place && (options.value(place) ?? "{}"),
     most: Number(options.value("n") ?? Infinity),
     lines: Number(options.value("L") ?? (options.has("l") ? (options.value("l") ?? 1) : Infinity)),
+    bytes: options.has("s") ? Number(options.value("s")) - ((words.join(" ") || "echo").length + 2) : BYTES_MAX,
+    last: options.value("E"),
     quiet: options.has("r"),
     shown: options.has("t"),
     side: Number(options.value("P") ?? 1) || 64,
@@ -54,7 +62,7 @@ function read(argv: readonly string[]): Options | string {
 }
 
 /** Words as a shell has them: blanks part them, quotes and backslashes keep them together. Undefined: a quote stays open. */
-function wordsOf(text: string): string[][] | undefined {
+function wordsOf(text: string, last: string | undefined): string[][] | undefined {
   const lines: string[][] = [];
   for (const line of text.split("\n")) {
     const words: string[] = [];
@@ -62,12 +70,13 @@ function wordsOf(text: string): string[][] | undefined {
       if (/^['"]$/.test(match[0])) return undefined;
       words.push(match[0].replace(/\\(.)|"([^"]*)"|'([^']*)'/g, (_, char?: string, double?: string, single?: string) => char ?? double ?? single ?? ""));
     }
+    const end = last === undefined ? -1 : words.indexOf(last);
+    if (end >= 0) words.length = end;
     if (words.length > 0) lines.push(words);
+    if (end >= 0) break;
   }
   return lines;
 }
-
-const BYTES_MAX = 128 * 1024;
 
 function rounds(text: string, options: Options): string[][] | undefined {
   const { end, place, most, lines } = options;
@@ -84,7 +93,7 @@ function rounds(text: string, options: Options): string[][] | undefined {
   }
   const read =
     end === undefined
-      ? wordsOf(text)
+      ? wordsOf(text, options.last)
       : text
           .replace(new RegExp(`${end === "\0" ? "\\0" : end.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")}$`), "")
           .split(end)
@@ -98,7 +107,7 @@ function rounds(text: string, options: Options): string[][] | undefined {
     return made;
   }
   for (const word of all.flat()) {
-    if ((made.at(-1)?.length ?? Infinity) >= most || size + word.length > BYTES_MAX) {
+    if ((made.at(-1)?.length ?? Infinity) >= most || size + word.length > options.bytes) {
       made.push([]);
       size = 0;
     }

@@ -90,7 +90,11 @@ export class Programs {
       setEcho: (on) => input?.input?.setEcho?.(on),
       stdout,
       stderr,
-      path: (name) => files.real(name, cwd),
+      path: (name) => {
+        // `find "$UNSET" -delete` is not to mean the folder that one is in
+        if (name === "") throw Object.assign(new Error("ENOENT: no such file or directory"), { code: "ENOENT" });
+        return files.real(name, cwd);
+      },
       descriptor: (number) => descriptors.get(number),
       addressBook: this.host.addressBook,
       signal: process.signal,

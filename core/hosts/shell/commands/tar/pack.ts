@@ -141,7 +141,8 @@ class Packer {
   async all(members: readonly Member[], add: AddEntry): Promise<void> {
     for (const member of members) {
       const name = member.name.replace(/(?<=[^/])\/+$/, "");
-      await this.one(unfollowed(this.run.io, within(member.folder, name)), name, member, add);
+      if (name === "") this.run.fail(": Cannot stat: No such file or directory");
+      else await this.one(unfollowed(this.run.io, within(member.folder, name)), name, member, add);
     }
   }
 
