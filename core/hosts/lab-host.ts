@@ -40,6 +40,7 @@ import { ETCD_RELEASES, VERSION_VARIABLE } from "../ground/platform/etcd-version
 import { pause } from "../ground/platform/pause.ts";
 import { isInTheWay, unlessInTheWay } from "../ground/platform/node/in-the-way.ts";
 import { BANNER, KERNEL, kernelSays } from "./shell/kernel/log.ts";
+import { staticHostname } from "./shell/kernel/hostname.ts";
 import type { ProcFolder } from "./shell/kernel/proc-folder.ts";
 import { setUpKernel } from "./shell/kernel/settings.ts";
 import { procFolderOf } from "./shell/process-list.ts";
@@ -87,6 +88,7 @@ export interface HostPki {
 
 export class LabHostMachine implements ShellHost {
   readonly name: string;
+  hostname: string;
   off = false;
   bootedAt: number;
   rebooting: Promise<void> | undefined;
@@ -145,6 +147,7 @@ export class LabHostMachine implements ShellHost {
     this.owners = openOwners(this.files, join(folder, "owners", `${own.host}.jsonl`));
     const isOld = unlessInTheWay(() => retireWatcherUnit(this.files)) ?? false;
     furnishHost(this.files, options.plan);
+    this.hostname = staticHostname(this.files) ?? own.host;
     if (options.isNew) options.pki.etcd(this.files, own);
     if (options.isNew || isOld) options.pki.kubernetes(this.files, own);
     this.journal = new Journal(join(folder, "journal", `${own.host}.jsonl`), clock);
@@ -158,10 +161,12 @@ export class LabHostMachine implements ShellHost {
       journal: this.journal,
       clock,
       startProgram: (...start) => this.starter.forUnit(...start),
-      hostName: own.host,
+      hostName: () => this.hostname,
       onChange: () => options.onChange(),
     });
     this.memberLog = options.plan.flavour === "kubeadm" ? new Journal(join(folder, "journal", `${own.host}.etcd.jsonl`), clock) : this.journal;
+    // somebody may give such a host's etcd a unit all the same
+    if (this.memberLog !== this.journal) this.journal.follow(({ unit, pid, text }) => unit === "etcd.service" && this.memberLog.add(unit, pid, text));
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
     this.parts = new HostParts(own.host, this.services, this.kubeadm);
     this.way = accessOf(own, this.unitSettings(), this.files);
@@ -297,7 +302,7 @@ export class LabHostMachine implements ShellHost {
   }
 
   dataDirectory(): string {
-    if (this.kubeadm !== undefined) return this.kubeadm.dataDirectory();
+    if (this.pods !== undefined) return this.pods.dataDirectory();
     // a host on which etcd is still to be installed
     if (!this.services.has("etcd.service")) return "/var/lib/etcd";
     const unit = this.services.onDisk("etcd");
@@ -332,6 +337,10 @@ export class LabHostMachine implements ShellHost {
 
   runApiserver(io: ProgramIo): Promise<number> {
     return this.starter.inForeground("kube-apiserver", io, (onOutput) => this.starter.apiserver(["kube-apiserver", ...io.argv], {}, io.cwd, onOutput));
+  }
+
+  runPart(program: string, io: ProgramIo): Promise<number> {
+    return this.starter.inForeground(program, io, (onOutput) => this.starter.part([program, ...io.argv], {}, io.cwd, onOutput));
   }
 
   notifyReady({ env }: ProgramIo, ports?: readonly number[]): void {
@@ -380,6 +389,7 @@ export class LabHostMachine implements ShellHost {
     this.off = false;
     this.proc.forget(true);
     setUpKernel(this.files);
+    this.hostname = staticHostname(this.files) ?? this.name;
     this.services.beginAnew();
     this.boot();
     this.options.onChange();
@@ -408,23 +418,33 @@ export class LabHostMachine implements ShellHost {
     await this.apiservers.close(graceMs);
   }
 
+  /** On a host with a kubelet it is one, unless it has a unit and no manifest. */
+  get memberIsPod(): boolean {
+    return this.kubeadm !== undefined && (!this.services.has("etcd.service") || this.kubeadm.manifests.find("etcd") !== undefined);
+  }
+
   /** The unit behind the member: its own, or the kubelet's. */
   get memberUnit(): "etcd" | "kubelet" {
-    return this.kubeadm === undefined ? "etcd" : "kubelet";
+    return this.memberIsPod ? "kubelet" : "etcd";
+  }
+
+  /** undefined where they do not have the member */
+  private get pods(): KubeadmHost | undefined {
+    return this.memberIsPod ? this.kubeadm : undefined;
   }
 
   stopMember(): Promise<void> {
-    return this.kubeadm?.stopMember() ?? this.services.stop("etcd");
+    return this.pods?.stopMember() ?? this.services.stop("etcd");
   }
 
   async startMember(): Promise<void> {
     if (this.off) throw new UnitError(1, `${this.name} is switched off`);
-    return this.kubeadm?.startMember() ?? this.services.start("etcd");
+    return this.pods?.startMember() ?? this.services.start("etcd");
   }
 
   async restartMember(): Promise<void> {
-    if (this.kubeadm === undefined && !this.off) return this.services.restart("etcd");
-    await this.kubeadm?.stopMember();
+    if (!this.memberIsPod && !this.off) return this.services.restart("etcd");
+    await this.pods?.stopMember();
     await this.startMember();
   }
 
@@ -476,7 +496,7 @@ export class LabHostMachine implements ShellHost {
 
   private unitSettings(): ReadonlyMap<string, string> {
     try {
-      if (this.kubeadm !== undefined) return this.kubeadm.memberSettings();
+      if (this.pods !== undefined) return this.pods.memberSettings();
       if (!this.services.has("etcd.service")) return new Map();
       const unit = this.services.onDisk("etcd");
       return settingsOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Clock } from "../ground/platform/clock.ts";
-import { KUBERNETES_VARIABLE } from "../ground/platform/kubernetes-versions.ts";
+import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../ground/platform/kubernetes-versions.ts";
 import { asUser, ROOT } from "../ground/platform/rights/user.ts";
 import { type ApiserverWord, PARTS_APART } from "../ground/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../ground/probe/channel.ts";
@@ -10,7 +10,7 @@ import type { ProgramIo } from "../programs/program.ts";
 import type { ApiserverService } from "./apiserver/apiserver-service.ts";
 import type { HostApiservers } from "./apiserver/host-apiservers.ts";
 import { ELECTED_PORTS, type ElectedName, ElectedPart } from "./control-plane/elected-part.ts";
-import type { HostTree } from "./files/host-tree.ts";
+import type { FileTree, HostTree } from "./files/host-tree.ts";
 import type { StartInContainer } from "./kubelet/container-runtime.ts";
 import type { KubeadmHost } from "./kubelet/kubeadm-host.ts";
 import { KUBELET_PORT } from "./kubelet/kubelet-server.ts";
@@ -21,7 +21,7 @@ import type { HostFiles, ShellHost } from "./shell/world.ts";
 import type { HostScripts } from "./units/host-scripts.ts";
 import type { RunningService, StartedAs } from "./units/service-runner.ts";
 
-interface StartingHost extends Pick<Required<ShellHost>, "name" | "addressBook" | "signal" | "notifyReady"> {
+interface StartingHost extends Pick<Required<ShellHost>, "hostname" | "addressBook" | "signal" | "notifyReady"> {
   readonly files: HostTree;
   readonly apiservers: HostApiservers;
   readonly kubeadm: KubeadmHost | undefined;
@@ -46,7 +46,7 @@ interface StarterOptions {
   ) => RunningService;
 }
 
-const PROGRAM_FILES = /\/(etcd|kube-apiserver|kubelet|containerd)$/;
+const PROGRAM_FILES = /\/(etcd|kube-(apiserver|scheduler|controller-manager|proxy)|kubelet|containerd)$/;
 
 export class ProgramStarter {
   constructor(
@@ -70,6 +70,10 @@ export class ProgramStarter {
         return this.options.startEtcd(command, environment, cwd, toJournal(log), this.host.files, how.user);
       case "kube-apiserver":
         return this.apiserver(command, environment, cwd, toJournal(log));
+      case "kube-scheduler":
+      case "kube-controller-manager":
+      case "kube-proxy":
+        return this.part(command, environment, cwd, toJournal(log));
       case "containerd":
         // containers outlive it, as they outlive the real one
         return this.host.kubeadm && this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
@@ -110,8 +114,23 @@ export class ProgramStarter {
     const name = command[0]!.split("/").at(-1)!;
     if (name === "etcd") return this.options.startEtcd(command, environment, cwd, onOutput, tree);
     if (name === "kube-apiserver" || this.kubernetesOwn(name) !== undefined) return this.apiserver(command, environment, cwd, onOutput, tree);
-    const { name: host, addressBook: book } = this.host;
-    const part = { name: name as ElectedName, args: command.slice(1), version: environment[KUBERNETES_VARIABLE]!, host, tree, book, clock: this.options.clock };
+    return this.part(command, environment, cwd, onOutput, tree);
+  }
+
+  /** Scheduler, controller manager or kube-proxy, always the lab's own: Kubernetes' would take the paths and the 127.0.0.1 of a kubeconfig for this machine's. */
+  part(
+    command: readonly string[],
+    environment: Readonly<Record<string, string>>,
+    cwd: string,
+    onOutput: (data: Buffer, stream: "out" | "err") => void,
+    tree: FileTree = this.host.files,
+  ): RunningService {
+    const name = command[0]!.split("/").at(-1)!;
+    // no packet goes to a pretended pod
+    if (name === "kube-proxy") return this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
+    const { hostname: host, addressBook: book } = this.host;
+    const version = environment[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
+    const part = { name: name as ElectedName, args: command.slice(1), version, host, tree, cwd, book, clock: this.options.clock };
     return this.options.scripts.run(
       command,
       [ELECTED_PORTS[part.name]],

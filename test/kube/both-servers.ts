@@ -63,6 +63,17 @@ export class BothApiServers {
     return Promise.all([this.ask(this.ports[0], question), this.ask(this.ports[1], question)]);
   }
 
+  /** As they come, to a program that calls itself so. */
+  texts(path: string, program: string): Promise<string[]> {
+    const headers = { "user-agent": program };
+    return Promise.all(
+      this.ports.map(async (port) => {
+        const [response] = (await once(request({ host: "127.0.0.1", port, path, headers, agent: this.agent }).end(), "response")) as [IncomingMessage];
+        return text(response);
+      }),
+    );
+  }
+
   private async ask(port: number, { method, path, body, type, accept }: Question): Promise<Answer> {
     const sent = body === undefined ? undefined : typeof body === "string" ? body : JSON.stringify(body);
     const headers = {

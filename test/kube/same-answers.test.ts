@@ -185,6 +185,15 @@ describe.skipIf(program === undefined)(
       }
     });
 
+    it("JSON is indented for the same programs", async () => {
+      const shape = (text: string): string => `${text.slice(0, 4).replace(/".*/s, "")}...${text.slice(-1)}`;
+      for (const path of ["/version", "/api", "/api/v1/namespaces/default", "/api/v1/namespaces/none", "/api/v1/namespaces?pretty=true", "/apis?pretty=0"])
+        for (const program of ["curl/8.5.0", "kubectl/v1.32.3"]) {
+          const [own, ours] = (await servers.texts(path, program)).map(shape);
+          expect.soft(ours, `${program} ${path}`).toBe(own);
+        }
+    });
+
     it("rules are the same, and what follows from a change", async () => {
       expect(await differences(RULES)).toEqual([]);
     });

@@ -1,5 +1,5 @@
 /**
- * kube-scheduler and kube-controller-manager in their containers. Each reads its flags and its kubeconfig, answers its probes, waits
+ * kube-scheduler and kube-controller-manager, in containers or as units. Each reads its flags and its kubeconfig, answers its probes, waits
  * for its lease, and works through the API server as whoever it is there. They run in the lab's process: six more would take 400 MB.
  */
 import { createPrivateKey, randomUUID } from "node:crypto";
@@ -22,6 +22,7 @@ import type { FileTree } from "../files/host-tree.ts";
 import { Klog } from "../kubelet/klog.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 import { partFlags, StartProblem } from "./flags.ts";
+import { withConfiguration } from "./scheduler-configuration.ts";
 
 export const ELECTED_PORTS = { "kube-scheduler": 10_259, "kube-controller-manager": 10_257 } as const;
 export type ElectedName = keyof typeof ELECTED_PORTS;
@@ -31,8 +32,9 @@ export interface ElectedOptions {
   readonly args: readonly string[];
   readonly version: string;
   readonly host: string;
-  /** what its container sees */
+  /** the host's files, or those that its container sees */
   readonly tree: FileTree;
+  readonly cwd: string;
   readonly book: HostAddressBook;
   readonly clock: Clock;
   readonly pid: number;
@@ -53,13 +55,14 @@ export class ElectedPart implements RunningService {
   private leader: Leader | undefined;
   private cluster: Cluster | undefined;
   private over = false;
+  private readonly read = (path: string): string => readFileSync(this.options.tree.real(path, this.options.cwd), "utf8");
 
   constructor(private readonly options: ElectedOptions) {
     this.pid = options.pid;
     this.ended = new Promise((resolve) => (this.finish = resolve));
     this.log = new Klog((line) => void (this.over || options.write(line)), options.clock, 1);
     try {
-      this.begin(partFlags(options.name, options.args));
+      this.begin(withConfiguration(partFlags(options.name, options.args), this.read));
     } catch (error) {
       if (!(error instanceof StartProblem || error instanceof KubeconfigError)) throw error;
       this.fail(error.message);
@@ -88,11 +91,11 @@ export class ElectedPart implements RunningService {
   }
 
   private begin(flags: ReadonlyMap<string, string>): void {
-    const { name, version, host, tree, book, clock } = this.options;
+    const { name, version, host, book, clock } = this.options;
+    const { read } = this;
     const kubeconfig = flags.get("kubeconfig");
     if (kubeconfig === undefined)
       throw new StartProblem("invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable");
-    const read = (path: string): string => readFileSync(tree.real(path), "utf8");
     for (const other of ["authentication-kubeconfig", "authorization-kubeconfig"]) readAccess(flags.get(other) ?? kubeconfig, read);
     this.client = new KubeClient(readAccess(kubeconfig, read), book, userAgentOf(name, version));
     const settings = name === "kube-scheduler" ? undefined : this.managerOptions(flags);
@@ -122,7 +125,7 @@ export class ElectedPart implements RunningService {
           "leaderelection.go:271",
           leads ? `successfully acquired lease ${lease}` : `failed to renew lease ${lease}: context deadline exceeded`,
         );
-        // what it remembers may be wrong by now: it ends, and its kubelet starts it anew
+        // what it remembers may be wrong by now: it ends, and its kubelet or systemd starts it anew
         if (leads) work();
         else this.fail("leaderelection lost");
       },
@@ -135,7 +138,7 @@ export class ElectedPart implements RunningService {
     const file = (flag: string): string => {
       const path = flags.get(flag);
       try {
-        return path === undefined ? "" : readFileSync(this.options.tree.real(path), "utf8");
+        return path === undefined ? "" : this.read(path);
       } catch (error) {
         throw new StartProblem(`error reading --${flag}: open ${path!}: no such file or directory`, { cause: error });
       }

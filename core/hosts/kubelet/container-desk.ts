@@ -17,7 +17,7 @@ import type { Manifests } from "./manifests.ts";
 import { VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
 
 /** What of its host a container shares: its network and its processes' table, as far as they are its own. */
-export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt"> {
+export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt" | "hostname"> {
   readonly name: string;
   readonly address: string;
   readonly addressBook: HostAddressBook;
@@ -182,6 +182,7 @@ export class LabContainerDesk implements ContainerDesk {
     const own = (pid: number): boolean => pid === container.process.pid;
     return {
       name: host.name,
+      hostname: host.hostname,
       address: host.address,
       bootedAt: host.bootedAt,
       get clientUrl() {

@@ -58,7 +58,7 @@ export class KubeadmHost {
   startKubelet(command: readonly string[], pid: number, write: (line: string) => void): RunningService {
     const { tree, addressBook, clock, host } = this.options;
     return new Kubelet({
-      host: host.name,
+      host: host.hostname.toLowerCase(),
       address: host.address,
       args: command.slice(1),
       version: new Packages(tree).installed("kubelet").release,
@@ -125,7 +125,7 @@ export class KubeadmHost {
     if (file === undefined) return undefined;
     let pod: StaticPod;
     try {
-      pod = readManifest(readFileSync(tree.real(file), "utf8"), file, host.name);
+      pod = readManifest(readFileSync(tree.real(file), "utf8"), file, host.hostname.toLowerCase());
     } catch (error) {
       // the kubelet says what is wrong with it
       if (error instanceof ManifestError) return undefined;

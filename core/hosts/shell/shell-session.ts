@@ -21,6 +21,8 @@ import { existsSync, readdirSync } from "../../ground/platform/rights/fs.ts";
 import { ROOT, type User } from "../../ground/platform/rights/user.ts";
 import { unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { userVariables } from "./accounts.ts";
+import { shortName } from "./kernel/hostname.ts";
+import { loginVariables } from "./login-variables.ts";
 
 export interface ShellSessionOptions {
   readonly world: ShellWorld;
@@ -80,7 +82,7 @@ export class ShellSession {
     const cwd = this.state?.cwd ?? "/";
     const { name, home, uid } = this.frames.at(-1)?.user ?? ROOT;
     const shown = cwd === home ? "~" : cwd.startsWith(`${home}/`) ? `~${cwd.slice(home.length)}` : cwd;
-    return `${name}@${this.host.name}:${shown}${uid === 0 ? "#" : "$"} `;
+    return `${name}@${shortName(this.host.hostname)}:${shown}${uid === 0 ? "#" : "$"} `;
   }
 
   /** Runs one whole command; gives its exit code. `signal` aborts with reason "SIGINT" or "SIGTERM". @param line where it stands in its script */
@@ -184,8 +186,9 @@ function homeEnvironment(host: ShellHost, world: ShellWorld): Record<string, str
     SHELL: "/bin/bash",
     TERM: "xterm-256color",
     LANG: "C.UTF-8",
-    HOSTNAME: host.name,
+    HOSTNAME: host.hostname,
     ...documentationNames(host, world),
+    ...loginVariables(host.files),
   };
 }
 

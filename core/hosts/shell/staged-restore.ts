@@ -96,7 +96,7 @@ export class StagedStart {
     await Promise.all(hosts.map((host) => stop(host)));
     for (const host of hosts) shell.remark(takePlace(host, staged.folders[host.name]!));
     // where the kubelet starts etcd, the line that asks its unit for it does nothing
-    const others = hosts.filter((host) => host !== shell.host || host.containers !== undefined);
+    const others = hosts.filter((host) => host !== shell.host || host.memberIsPod === true);
     return new StagedStart(Promise.allSettled(others.map((host) => start(host))));
   }
 
@@ -112,7 +112,7 @@ function stop(host: ShellHost): Promise<void> {
 async function start(host: ShellHost): Promise<void> {
   await (host.startMember?.() ?? host.services.start("etcd"));
   // systemd waits until etcd serves; the kubelet only says when it does
-  if (host.containers !== undefined) await whenReady(host, "etcd");
+  if (host.memberIsPod === true) await whenReady(host, "etcd");
 }
 
 function takePlace(host: ShellHost, folder: string): string {

@@ -13,7 +13,7 @@ export async function turnStaticPod(host: ShellHost, pod: string, verb: PodVerb)
   const [manifest, parked] = [host.files.real(places.watched), host.files.real(places.parked)];
   if (verb !== "start" && existsSync(manifest)) {
     renameSync(manifest, parked);
-    if (!(await until(() => !runs(host, pod)))) return `${pod} still runs: see journalctl -u kubelet`;
+    if (!(await until(() => running(host, pod) === undefined))) return `${pod} still runs: see journalctl -u kubelet`;
   }
   if (verb === "stop") return undefined;
   if (!existsSync(manifest)) {
@@ -25,12 +25,11 @@ export async function turnStaticPod(host: ShellHost, pod: string, verb: PodVerb)
 
 /** @returns false when it takes too long */
 export function whenReady(host: ShellHost, pod: string): Promise<boolean> {
-  return until(() => runs(host, pod) && host.containers!.pods().some((one) => one.name === `${pod}-${host.name}` && one.ready));
+  return until(() => host.containers!.pods().some(({ name, ready }) => ready && name === running(host, pod)?.podName));
 }
 
-function runs(host: ShellHost, pod: string): boolean {
-  return host.containers!.containers().some((one) => one.name === pod && one.state === "running");
-}
+const running = (host: ShellHost, pod: string): { readonly podName: string } | undefined =>
+  host.containers!.containers().find((one) => one.name === pod && one.state === "running");
 
 async function until(holds: () => boolean): Promise<boolean> {
   const deadline = performance.now() + WAIT_MS;

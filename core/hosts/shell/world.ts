@@ -47,7 +47,10 @@ export interface KeyLookup {
 }
 
 export interface ShellHost {
+  /** by which the lab knows it: m1 */
   readonly name: string;
+  /** what it calls itself: its name, until somebody gives it another */
+  hostname: string;
   readonly address: string;
   /** it is switched off: nothing runs there and nobody answers */
   readonly off?: boolean;
@@ -67,6 +70,8 @@ export interface ShellHost {
   runEtcd(io: ProgramIo): Promise<number>;
   /** the same for `kube-apiserver` */
   runApiserver(io: ProgramIo): Promise<number>;
+  /** the same for the other programs of Kubernetes that can be downloaded */
+  runPart?(program: string, io: ProgramIo): Promise<number>;
   /** sd_notify(3): the unit in which this program runs is ready. @param ports on which it listens */
   notifyReady?(io: ProgramIo, ports?: readonly number[]): void;
   processes(): readonly ProcessRow[];
@@ -78,6 +83,8 @@ export interface ShellHost {
   dataDirectory(): string;
   /** of a host whose services are static pods of a kubelet; absent: it has no containers */
   readonly containers?: ContainerDesk | undefined;
+  /** its member is a kubelet's to start, and no unit's */
+  readonly memberIsPod?: boolean;
   /** files that etcdctl needs here and that no profile exports, as on kubeadm's hosts; absent: it needs none, or is told */
   readonly memberFiles?: { readonly ca: string; readonly cert: string; readonly key: string } | undefined;
   /** what an etcd shows here and trusts; absent: the lab does without TLS */

@@ -71,7 +71,7 @@ export class HostScripts {
       tree,
       clock,
       pid: this.pid(),
-      hostName: host.name,
+      hostName: host.hostname,
       log,
       run: (line, environment, user, ownLog) => this.script(line, `/bin/sh -c ${line}`, environment, user.home, ownLog, { user }),
     });

@@ -39,7 +39,7 @@ export interface UnitPlace {
   readonly startProgram: StartProgram;
   /** wall ms of the host's start */
   readonly bootedAt: number;
-  readonly hostName: string;
+  readonly hostName: () => string;
   /** told after each change of a unit */
   readonly turned: (unit: HostUnit, previous: UnitActivity) => void;
   /** another unit of the host, by its full name */
@@ -55,12 +55,12 @@ type Flaw = UnitStatus["flaw"];
 export function loadFiles<T extends { readonly refusal: string; readonly passed: readonly PassedLine[] }>(
   name: string,
   source: UnitSource,
-  place: { readonly hostName: string; readonly journal: Pick<Journal, "add"> },
+  place: { readonly hostName: () => string; readonly journal: Pick<Journal, "add"> },
   parse: (text: string, ...dropIns: string[]) => T,
 ): { readonly file: T; readonly flaw: Flaw } {
   const files = [source, ...source.dropIns];
   const note = (text: string): void => place.journal.add(name, 1, text);
-  const [own = "", ...dropIns] = files.map(({ text }) => specified(text, name, place.hostName));
+  const [own = "", ...dropIns] = files.map(({ text }) => specified(text, name, place.hostName()));
   if (source.masked) return { file: parse(""), flaw: undefined };
   try {
     const file = parse(own, ...dropIns);
@@ -93,7 +93,7 @@ function specified(text: string, name: string, hostName: string): string {
     p: plain.replace(/@.*$/, ""),
     i: /@(.*)$/.exec(plain)?.[1] ?? "",
     H: hostName,
-    l: hostName,
+    l: hostName.split(".")[0]!,
     h: "/root",
     t: "/run",
     S: "/var/lib",

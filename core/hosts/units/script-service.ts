@@ -59,7 +59,7 @@ export class ScriptService implements RunningService {
       terminal,
       interactive: false,
       inner: true,
-      service: { cwd, user, environment: { ...ENVIRONMENT, ...userVariables(user), ...notifying, HOSTNAME: host.name, ...environment } },
+      service: { cwd, user, environment: { ...ENVIRONMENT, ...userVariables(user), ...notifying, HOSTNAME: host.hostname, ...environment } },
     });
     this.ready = new Promise((resolve) => (this.sayReady = resolve));
     const killed = new Promise<void>((resolve) => (this.killed = resolve));

@@ -22,7 +22,7 @@ export interface ServiceManagerOptions {
   /** told after every change of any unit */
   readonly onChange: (unit: LoadedUnit, previous: UnitActivity) => void;
   /** for %H in units */
-  readonly hostName?: string;
+  readonly hostName?: () => string;
 }
 
 export class ServiceManager implements ServiceDesk {
@@ -38,7 +38,7 @@ export class ServiceManager implements ServiceDesk {
       clock: options.clock,
       startProgram: options.startProgram,
       bootedAt: options.clock.now(),
-      hostName: options.hostName ?? "localhost",
+      hostName: options.hostName ?? (() => "localhost"),
       turned: (unit, previous) => this.turned(unit, previous),
       unit: (name) => this.units.get(name),
     };

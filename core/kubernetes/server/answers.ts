@@ -2,7 +2,7 @@
  * Answers in the form that the client asked for: JSON, YAML or protobuf; objects whole, as rows of a Table, or their metadata alone
  * (apiserver pkg/endpoints/handlers/negotiation, response.go).
  */
-import type { ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, type Status } from "./api-error.ts";
@@ -129,7 +129,7 @@ export class Answers {
     let bytes: Buffer;
     if (encoding === "protobuf") bytes = this.kinds.encodeProtobuf(body as JsonMap);
     else if (encoding === "yaml") bytes = Buffer.from((await import("yaml")).stringify(body));
-    else bytes = Buffer.from(`${JSON.stringify(body)}\n`);
+    else bytes = jsonBytes(body, isForPerson(response.req));
     send(response, code, content, bytes, headers);
   }
 }
@@ -152,7 +152,20 @@ function send(response: ServerResponse, code: number, content: string, bytes: Bu
 }
 
 export function sendJson(response: ServerResponse, code: number, body: unknown, headers: Readonly<Record<string, string | string[]>> = {}): void {
-  send(response, code, "application/json", Buffer.from(`${JSON.stringify(body)}\n`), headers);
+  send(response, code, "application/json", jsonBytes(body, isForPerson(response.req)), headers);
+}
+
+/** Whoever asks. */
+export function sendIndented(response: ServerResponse, body: unknown): void {
+  send(response, 200, "application/json", jsonBytes(body, true));
+}
+
+const jsonBytes = (body: unknown, isIndented: boolean): Buffer => Buffer.from(isIndented ? JSON.stringify(body, undefined, 2) : `${JSON.stringify(body)}\n`);
+
+/** By `?pretty`, or else by the program that asks (apiserver pkg/endpoints/handlers/negotiation, isPrettyPrint). */
+function isForPerson({ url = "", headers }: IncomingMessage): boolean {
+  const asked = /[?&]pretty=([^&]+)/.exec(url)?.[1];
+  return asked === undefined ? /^(curl|Wget|Mozilla)/.test(headers["user-agent"] ?? "") : /^(1|t|T|true|TRUE|True)$/.test(asked);
 }
 
 export function sendText(response: ServerResponse, code: number, text: string): void {

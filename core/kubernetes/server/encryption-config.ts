@@ -4,6 +4,12 @@ import { type Cipher, type Provider, type Transformer, transformerOf } from "./e
 import { isMap, type JsonMap } from "./kube-object.ts";
 import { type ServedType, typeName } from "./served-type.ts";
 
+/** The second is from before Kubernetes 1.13: it is still taken, and still stands in guides. */
+const KINDS = [
+  ["EncryptionConfiguration", "apiserver.config.k8s.io/v1"],
+  ["EncryptionConfig", "v1"],
+] as const;
+
 export class EncryptionConfigError extends Error {
   override readonly name = "EncryptionConfigError";
   readonly code = "kube.encryption-config";
@@ -27,7 +33,7 @@ export function parseEncryptionConfig(text: string): TransformerFor {
   } catch (error) {
     throw new EncryptionConfigError(`error decoding encryption provider configuration: ${(error as Error).message}`, { cause: error });
   }
-  if (!isMap(config) || config["kind"] !== "EncryptionConfiguration" || config["apiVersion"] !== "apiserver.config.k8s.io/v1") {
+  if (!isMap(config) || !KINDS.some(([kind, version]) => config["kind"] === kind && config["apiVersion"] === version)) {
     return fail('no kind "EncryptionConfiguration" of apiVersion "apiserver.config.k8s.io/v1"');
   }
   const resources = Array.isArray(config["resources"]) ? (config["resources"] as JsonMap[]) : [];

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import type { ServerResponse } from "node:http";
 import { methodNotAllowed, noSuchResource } from "./api-error.ts";
-import { sendJson, sendText } from "./answers.ts";
+import { sendIndented, sendJson, sendText } from "./answers.ts";
 import type { Api } from "./api.ts";
 import type { Call } from "./call.ts";
 import * as discovery from "./discovery.ts";
@@ -57,7 +57,7 @@ export class Pages {
     if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed();
     let answer: unknown;
     if (parts.length === 0) answer = { paths: this.paths() };
-    else if (first === "version" && parts.length === 1) answer = discovery.VERSION;
+    else if (first === "version" && parts.length === 1) return sendIndented(response, discovery.VERSION);
     else if (first === "metrics" && parts.length === 1) {
       response.writeHead(200, { "Content-Type": "text/plain; version=0.0.4; charset=utf-8" }).end(metrics());
       return;

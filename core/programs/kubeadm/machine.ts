@@ -30,7 +30,8 @@ export class Machine {
   constructor(readonly io: ProgramIo) {
     this.version = io.env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
     this.etcd = io.env[VERSION_VARIABLE] ?? ETCD_RELEASES["3.6"];
-    this.hostname = (this.has("/etc/hostname") ? this.read("/etc/hostname").trim() : "localhost").toLowerCase();
+    const named = ["/proc/sys/kernel/hostname", "/etc/hostname"].find((file) => this.has(file));
+    this.hostname = (named === undefined ? "localhost" : this.read(named).trim()).toLowerCase();
     this.address = io.addressBook.resolve({ host: "127.0.0.1", port: 0 }).host;
   }
 

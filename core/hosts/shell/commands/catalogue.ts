@@ -48,6 +48,7 @@ export { commands as grep } from "./grep.ts";
 export { commands as gzip } from "./gzip.ts";
 export { commands as hexdump } from "./hexdump.ts";
 export { commands as hostSettings } from "./host-settings.ts";
+export { commands as hostname } from "./hostname.ts";
 export { commands as install } from "./install.ts";
 export { commands as ip } from "./ip.ts";
 export { commands as iptables } from "./iptables.ts";

@@ -1,6 +1,6 @@
-/** kubeadm, haproxy, and what the kubelet says of itself. Each is of the version that the host's package has. */
+/** What a control plane is made of, beside etcd and the API server. kubeadm and the kubelet are of the version that the host's package has. */
 import { VERSION_VARIABLE } from "../../../ground/platform/etcd-versions.ts";
-import { KUBERNETES_VARIABLE } from "../../../ground/platform/kubernetes-versions.ts";
+import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../../ground/platform/kubernetes-versions.ts";
 import { Packages } from "../packages.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { program } from "./program.ts";
@@ -24,4 +24,37 @@ const kubelet: ShellCommand = async (io, { host }) => {
 const haproxy: ShellCommand = async (io, { host }) =>
   (await import("../../../programs/haproxy/index.ts")).haproxy(io, (ports) => host.notifyReady?.(io, ports));
 
-export const commands: Commands = { kubeadm, kubelet, haproxy };
+function part(name: string): ShellCommand {
+  return async (io, { host }) => {
+    if (io.argv[0] !== "--version" && host.runPart !== undefined) return host.runPart(name, io);
+    io.stdout.write(`Kubernetes ${KUBERNETES_VERSION}\n`);
+    return 0;
+  };
+}
+
+/** Nobody reads it, and every guide edits it. */
+const CONTAINERD_CONFIG = `version = 2
+
+[plugins."io.containerd.grpc.v1.cri"]
+  sandbox_image = "registry.k8s.io/pause:3.10"
+
+[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
+  SystemdCgroup = false
+`;
+
+const containerd: ShellCommand = async (io) => {
+  const isConfig = io.argv.join(" ") === "config default";
+  if (isConfig) io.stdout.write(CONTAINERD_CONFIG);
+  else io.stderr.write("lab: here containerd runs as its unit alone, and no container really runs: systemctl status containerd, crictl ps\n");
+  return Number(!isConfig);
+};
+
+export const commands: Commands = {
+  kubeadm,
+  kubelet,
+  haproxy,
+  containerd,
+  "kube-scheduler": part("kube-scheduler"),
+  "kube-controller-manager": part("kube-controller-manager"),
+  "kube-proxy": part("kube-proxy"),
+};

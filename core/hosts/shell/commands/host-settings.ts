@@ -1,11 +1,13 @@
-/** hostnamectl and timedatectl: they tell what a host is called and what time it has. Neither can be changed: the lab finds hosts by their names. */
+/** hostnamectl and timedatectl: what a host is called, and what time it has. */
 import { arch } from "node:os";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { RELEASE } from "../kernel/machine.ts";
 import { skewOf } from "./felt-faults.ts";
 import { unitTime } from "./unit-status.ts";
-import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
+import { existsSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
+import { currentUser } from "../../../ground/platform/rights/user.ts";
+import { HOSTNAME_FILE, isHostname, staticHostname } from "../kernel/hostname.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 type Verb = (io: ProgramIo, shell: ShellControl, words: readonly string[], options: Arguments) => number;
@@ -35,28 +37,40 @@ function system({ host }: ShellControl): string {
   return /^PRETTY_NAME="?(.*?)"?$/m.exec(text)?.[1] ?? "Linux";
 }
 
-const nameOrRefusal: Verb = (io, shell, [name]) => {
-  if (name === undefined || name === shell.host.name) {
-    if (name === undefined) io.stdout.write(`${shell.host.name}\n`);
+/** systemd takes capitals and blanks too, for a pretty name, and makes a host's name of what is left. */
+const plainName = (given: string): string => given.replace(/[^a-z0-9.-]/gi, "").replace(/^[.-]+|[.-]+$/g, "");
+
+const naming: Verb = (io, { host }, [given], options) => {
+  if (given === undefined) {
+    io.stdout.write(`${options.has("static") ? (staticHostname(host.files) ?? "") : host.hostname}\n`);
     return 0;
   }
-  io.stderr.write("Could not set static hostname: Access denied\n");
-  shell.remark(`the lab and its members know this host as ${shell.host.name}: it keeps that name`);
-  return 1;
+  if (options.has("pretty") && !options.has("static") && !options.has("transient")) return 0;
+  const name = plainName(given);
+  const problem = currentUser().uid !== 0 ? "Access denied" : isHostname(name) ? undefined : `Invalid static hostname '${given}'`;
+  if (problem !== undefined) {
+    io.stderr.write(`Could not set static hostname: ${problem}\n`);
+    return 1;
+  }
+  if (options.has("static") || !options.has("transient")) writeFileSync(host.files.real(HOSTNAME_FILE), `${name}\n`);
+  host.hostname = name;
+  return 0;
 };
 
-const hostnamectl = manager("hostnamectl", "static no-ask-password", "status", {
-  status: (io, shell, _, options) =>
-    io.argv.includes("--static")
-      ? nameOrRefusal(io, shell, [], options)
-      : table(io, [
-          ["Static hostname", shell.host.name],
-          ["Operating System", system(shell)],
-          ["Kernel", `Linux ${RELEASE}`],
-          ["Architecture", { x64: "x86-64" }[arch() as string] ?? arch()],
-        ]),
-  hostname: nameOrRefusal,
-  "set-hostname": nameOrRefusal,
+const hostnamectl = manager("hostnamectl", "static transient pretty no-ask-password", "status", {
+  status: (io, shell, _, options) => {
+    if (options.has("static") || options.has("transient")) return naming(io, shell, [], options);
+    const [written, now] = [staticHostname(shell.host.files) ?? "(unset)", shell.host.hostname];
+    return table(io, [
+      ["Static hostname", written],
+      ...(now === written ? [] : [["Transient hostname", now] as const]),
+      ["Operating System", system(shell)],
+      ["Kernel", `Linux ${RELEASE}`],
+      ["Architecture", { x64: "x86-64" }[arch() as string] ?? arch()],
+    ]);
+  },
+  hostname: naming,
+  "set-hostname": naming,
 });
 
 const isTrue = (shell: ShellControl): boolean => skewOf(shell) === 0;

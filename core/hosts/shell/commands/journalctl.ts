@@ -129,12 +129,12 @@ const journalctl: ShellCommand = async (io, shell) => {
   }
   const matches = (line: JournalLine): boolean =>
     (units.length === 0 || units.some((unit) => unit.test(line.unit))) &&
-    fields.every(([name]) => fields.some(([same, value]) => same === name && fieldsOf(line, shell.host.name)[name] === value)) &&
+    fields.every(([name]) => fields.some(([same, value]) => same === name && fieldsOf(line, shell.host.hostname)[name] === value)) &&
     (tags.length === 0 || tags.includes(journalTag(line))) &&
     levelOf(line) >= levels[0] &&
     levelOf(line) <= levels[1] &&
     pattern.test(line.text);
-  const format = (line: JournalLine): string => `${form(line, shell.host.name)}\n`;
+  const format = (line: JournalLine): string => `${form(line, shell.host.hostname)}\n`;
 
   // listen before reading, so that no line falls between the two
   const fresh: JournalLine[] = [];

@@ -65,7 +65,7 @@ async function execInPod(
     io.stderr.write(
       known
         ? `Error from server (BadRequest): container ${container ?? ""} is not valid for pod ${pod}\n`
-        : `error: Internal error occurred: unable to upgrade connection: container not found (${JSON.stringify(container ?? pod.replace(`-${host.name}`, ""))})\n`,
+        : `error: Internal error occurred: unable to upgrade connection: container not found (${JSON.stringify(container ?? pod.replace(/^(etcd|kube-apiserver)-.*/, "$1"))})\n`,
     );
     return 1;
   }
@@ -82,12 +82,13 @@ async function execInPod(
   }
 }
 
-/** The host whose etcd runs as this pod: etcd-m1 is on m1. */
+/** The host whose etcd runs as this pod: etcd-m1 is on m1, and a node may have any name. */
 function podHost(pod: string, world: ShellWorld): ShellHost | undefined {
   const name = pod.replace(/^pods?\//, "");
   const node = /^(?:etcd|kube-apiserver)-(.+)$/.exec(name)?.[1];
   if (node === undefined) return undefined;
-  const host = world.host(node);
+  const hosts = world.hostNames().map((one) => world.host(one)!);
+  const host = hosts.find(({ containers }) => containers?.pods().some((one) => one.name === name) === true) ?? world.host(node);
   return name.startsWith("etcd-") || host?.containers !== undefined ? host : undefined;
 }
 

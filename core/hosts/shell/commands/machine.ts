@@ -1,4 +1,4 @@
-/** Small commands that tell of a machine and its terminal, as hostname, getconf and history. */
+/** Small commands that tell of a machine and its terminal, as getconf and history. */
 import { randomUUID } from "node:crypto";
 import { PAGE_BYTES, TICKS_PER_SECOND } from "../kernel/usage.ts";
 import type { Commands, ShellCommand } from "./command.ts";
@@ -60,14 +60,7 @@ function sync(call: Tool): void {
   for (const name of call.words) if (statOf(call.io, name) === undefined) call.fail(`error opening ${quoted(name)}: No such file or directory`);
 }
 
-function hostname(call: Tool): void {
-  const { name, address } = call.shell.host;
-  if (call.words.length > 0 && call.words[0] !== name) call.fail(`the lab and its members know this host as ${name}: it keeps that name`);
-  else if (call.words.length === 0 && !(call.has("d") || call.has("a"))) call.write(`${call.has("i") || call.has("I") ? address : name}\n`);
-}
-
 export const commands: Commands = {
-  hostname: tool("hostname", "s,short f,fqdn,long A,all-fqdns d,domain a,alias b,boot i,ip-address I,all-ip-addresses version,V", hostname),
   sync: tool("sync", "d,data f,file-system", sync),
   clear: tool("clear", "x T: version,V", (call) => call.write(`\x1b[H\x1b[2J${call.has("x") ? "" : "\x1b[3J"}`)),
   history,

@@ -27,7 +27,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   tar: "tar",
   "apt-transport-https": "apt",
   "ca-certificates": "update-ca-certificates",
-  containerd: "ctr",
+  "kubernetes-cni": "kubelet",
   "containerd.io": "ctr",
 };
 

@@ -29,6 +29,6 @@ export function locate(word: string, io: ProgramIo, shell: ShellControl): Place 
   const host = hostCalled(shell, match[1]!);
   if (host === undefined) return `ssh: Could not resolve hostname ${match[1]!}: Name or service not known`;
   if (host.off === true) return `ssh: ${noRoute(host)}`;
-  const path = match[2] === "" ? "." : match[2]!.replace(/^~\//, "/root/");
+  const path = match[2] === "" ? "." : match[2]!.replace(/^~(?=\/|$)/, "/root");
   return { host, path, real: host.files.real(path, "/root"), remote: true };
 }

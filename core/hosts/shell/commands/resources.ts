@@ -47,7 +47,7 @@ const UNAME = "a,all s,kernel-name n,nodename r,kernel-release v,kernel-version 
 
 function uname(call: Tool): void {
   call.noMoreThan(0);
-  const parts = { s: "Linux", n: call.shell.host.name, r: RELEASE, v: BUILD, m: MACHINE, p: "unknown", i: "unknown", o: "GNU/Linux" };
+  const parts = { s: "Linux", n: call.shell.host.hostname, r: RELEASE, v: BUILD, m: MACHINE, p: "unknown", i: "unknown", o: "GNU/Linux" };
   const asked = Object.entries(parts).flatMap(([flag, text]) => ((call.has("a") ? text !== "unknown" : call.has(flag)) ? [text] : []));
   call.write(`${asked.join(" ") || parts.s}\n`);
 }

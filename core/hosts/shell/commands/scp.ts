@@ -56,7 +56,8 @@ function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): 
     }
     mkdirSync(folder, { recursive: true });
   }
-  cpSync(source.real, real, { recursive, preserveTimestamps: options.has("p"), verbatimSymlinks: true });
+  // a loop over all hosts comes to this one too
+  if (real !== source.real) cpSync(source.real, real, { recursive, preserveTimestamps: options.has("p"), verbatimSymlinks: true });
   return true;
 }
 

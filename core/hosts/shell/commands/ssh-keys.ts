@@ -38,7 +38,7 @@ async function keygen(call: Tool): Promise<number> {
   const usual = `${keysFolder(call)}/id_${type}`;
   const file = call.value("f") ?? ((await ask(call, `Enter file in which to save the key (${usual}): `)) || usual);
   if (statOf(io, file) !== undefined && !(await ask(call, `${file} already exists.\nOverwrite (y/n)? `)).startsWith("y")) return 1;
-  const comment = call.value("C") ?? `${currentUser().name}@${shell.host.name}`;
+  const comment = call.value("C") ?? `${currentUser().name}@${shell.host.hostname}`;
   const { secret, shown } = sshKeyFiles(type === "rsa" ? await rsaKey(bits) : generateKeyPairSync("ed25519").privateKey, comment);
   try {
     if (posix.dirname(file) === keysFolder(call) && statOf(io, keysFolder(call)) === undefined) {

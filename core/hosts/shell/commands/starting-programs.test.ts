@@ -36,10 +36,23 @@ describe("setsid -f", () => {
 });
 
 describe("hostnamectl and timedatectl", () => {
-  it("tell, and change nothing", async () => {
-    const ran = await runLines(world, "hostnamectl hostname; hostnamectl | head -1; hostnamectl set-hostname x; echo $?", "timedatectl | grep zone");
-    expect(ran.out).toBe("m1\n Static hostname: m1\n1\n                Time zone: Etc/UTC (UTC, +0000)\n");
-    expect(ran.err).toContain("Could not set static hostname");
+  it("name a host for good or for now, and refuse what is no name", async () => {
+    const ran = await runLines(
+      world,
+      "ssh m3",
+      "mkdir -p /etc; hostnamectl set-hostname cp-1; hostnamectl | head -1; cat /etc/hostname; uname -n; ssh m3 'echo $HOSTNAME'",
+      "echo '10.0.0.1 cp-1.example.com cp-1' > /etc/hosts; hostname -f; hostname -d",
+      "hostname other.example.com; hostname -s; hostnamectl --static; hostnamectl | grep Transient; hostname -F /etc/hostname; hostname",
+      "hostname a_b; hostnamectl set-hostname ...; hostname; hostname m3",
+    );
+    expect(ran.out).toBe(
+      " Static hostname: cp-1\ncp-1\ncp-1\ncp-1\ncp-1.example.com\nexample.com\nother\ncp-1\nTransient hostname: other.example.com\ncp-1\ncp-1\n",
+    );
+    expect(ran.err).toBe("hostname: the specified hostname is invalid\nCould not set static hostname: Invalid static hostname '...'\n");
+  });
+
+  it("tell the time, and do not set it", async () => {
+    expect((await runLines(world, "timedatectl | grep zone")).out).toBe("                Time zone: Etc/UTC (UTC, +0000)\n");
     expect((await runLines(world, "fault skew-clock m1 5; timedatectl | grep sync; timedatectl set-time 12:00")).out).toMatch(/synchronized: no\n$/);
   });
 });

@@ -86,7 +86,7 @@ const systemctl: ShellCommand = async (io, shell) => {
       return eachUnit(io, verb, names, async (name) => {
         const unit = host.services.status(name);
         const links = host.services.setEnabled(name, verb === "enable");
-        for (const link of links) io.stderr.write(verb === "enable" ? `Created symlink ${link} → ${unit.file}.\n` : `Removed "${link}".\n`);
+        for (const link of options.has("quiet") ? [] : links) io.stderr.write(verb === "enable" ? `Created symlink ${link} → ${unit.file}.\n` : `Removed "${link}".\n`);
         if (verb === "enable" && fileState(unit) === "static") io.stderr.write(NOT_INSTALLABLE);
         if (options.has("now")) await act(host, verb === "enable" ? "start" : "stop", name, io);
       });
@@ -261,7 +261,7 @@ export async function status(io: ProgramIo, host: ShellHost, names: readonly str
   if (names.length === 0) {
     const units = host.services.list();
     const failed = units.filter((unit) => unit.activity === "failed").length;
-    io.stdout.write(`● ${host.name}\n    State: ${failed > 0 ? "degraded" : "running"}\n    Units: ${units.length} loaded\n   Failed: ${failed} units\n`);
+    io.stdout.write(`● ${host.hostname}\n    State: ${failed > 0 ? "degraded" : "running"}\n    Units: ${units.length} loaded\n   Failed: ${failed} units\n`);
     return 0;
   }
   let code = 0;
@@ -280,7 +280,7 @@ export async function status(io: ProgramIo, host: ShellHost, names: readonly str
     io.stdout.write(statusBlock(unit, Date.now(), io.stdout.isTerminal));
     const journal = await host.journal.read(unit.name);
     const tail = lines > 0 ? journal.slice(-lines) : [];
-    if (tail.length > 0) io.stdout.write(`\n${tail.map((line) => journalText(line, host.name)).join("\n")}\n`);
+    if (tail.length > 0) io.stdout.write(`\n${tail.map((line) => journalText(line, host.hostname)).join("\n")}\n`);
     if (unit.activity !== "active" && unit.activity !== "activating") code = 3;
   }
   return code;

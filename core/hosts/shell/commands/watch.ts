@@ -24,7 +24,7 @@ const watch: ShellCommand = async (io, shell) => {
   while (!io.signal.aborted) {
     if (io.stdout.isTerminal) io.stdout.write("\x1b[H\x1b[2J");
     if (!options.has("no-title"))
-      io.stdout.write(`Every ${seconds.toFixed(1)}s: ${line}    ${shell.host.name}: ${formatted("%a %b %e %T %Y", new Date())}\n\n`);
+      io.stdout.write(`Every ${seconds.toFixed(1)}s: ${line}    ${shell.host.hostname}: ${formatted("%a %b %e %T %Y", new Date())}\n\n`);
     const code = await shell.runLine(line, io, {});
     if (code !== 0 && options.has("errexit")) return 8;
     await pause(seconds * 1000, io.signal);

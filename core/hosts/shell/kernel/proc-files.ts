@@ -95,7 +95,7 @@ function nested(entries: readonly (readonly [name: string, entry: () => Entry])[
 function settings(host: ShellHost): Entry {
   return nested([
     ...Object.entries(USUAL_SETTINGS).map(([name, value]) => [name, (): Entry => ({ text: `${value}\n`, kept: true })] as const),
-    ["kernel.hostname", () => lines(host.name)],
+    ["kernel.hostname", () => lines(host.hostname)],
     ["kernel.osrelease", () => lines(RELEASE)],
     ["kernel.random.boot_id", () => lines(asUuid(bootId(host)))],
     ["kernel.random.uuid", () => lines(randomUUID())],

@@ -84,6 +84,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
     });
     return {
       name,
+      hostname: name,
       address: `127.0.1.${at + 1}`,
       clientUrl: `http://127.0.1.${at + 1}:2379`,
       bootedAt: Date.now(),

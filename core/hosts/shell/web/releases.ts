@@ -2,10 +2,12 @@
  * Releases of etcd, Kubernetes and cfssl, for hosts on which a control plane is installed from nothing. The addresses are those of the
  * real releases; what comes is made here, of the lab's own programs, so that it also works without a network.
  */
+import { hash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { writeTar } from "../tar-archive.ts";
 import { isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../../ground/platform/etcd-versions.ts";
+import { KUBERNETES_VERSION } from "../../../ground/platform/kubernetes-versions.ts";
 import { podNetworkAt } from "./pod-networks.ts";
 
 const PLACE =
@@ -14,7 +16,11 @@ const PLACE =
 const README = "etcd, etcdctl and etcdutl of this lab, laid out as in etcd's own release archives.\nNothing was downloaded from the network.\n";
 
 /** Kubernetes' programs come as they are. */
-const KUBERNETES = /^https:\/\/dl\.k8s\.io\/(?:release\/)?v[\d.]+\/bin\/linux\/\w+\/(kube-apiserver|kubectl)$/;
+const KUBERNETES_PLACE = String.raw`^https://(?:(?:cdn\.)?dl\.k8s\.io|storage\.googleapis\.com/kubernetes-release)/(?:release/)?`;
+const KUBERNETES = new RegExp(
+  String.raw`${KUBERNETES_PLACE}v[\d.]+/bin/linux/\w+/(kube(?:-apiserver|-scheduler|-controller-manager|-proxy|ctl|adm|let))(\.sha256)?$`,
+);
+const STABLE = new RegExp(String.raw`${KUBERNETES_PLACE}stable\.txt$`);
 
 /** So do cfssl's, under two addresses that guides name. */
 const CFSSL = /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\/v[\d.]+|pkg\.cfssl\.org\/R[\d.]+)\/(cfssl|cfssljson|cfssl-certinfo)_[\w.-]+$/;
@@ -28,8 +34,9 @@ export async function releaseAt(url: string): Promise<Buffer | undefined> {
   if (PACKAGE_KEY.test(url)) return Buffer.from(NO_KEY);
   const network = podNetworkAt(url);
   if (network !== undefined) return Buffer.from(network);
-  const alone = (KUBERNETES.exec(url) ?? CFSSL.exec(url))?.[1];
-  if (alone !== undefined) return Buffer.from(programFile(alone));
+  if (STABLE.test(url)) return Buffer.from(KUBERNETES_VERSION);
+  const [, alone, sum] = KUBERNETES.exec(url) ?? CFSSL.exec(url) ?? [];
+  if (alone !== undefined) return Buffer.from(sum === undefined ? programFile(alone) : hash("sha256", programFile(alone)));
   const [, version = "", folder] = PLACE.exec(url) ?? [];
   if (folder === undefined) return undefined;
   const at = Math.floor(Date.now() / 1000);

@@ -1,0 +1,25 @@
+/** The file behind a scheduler's `--config`, as far as it says whom to ask and whether to wait for a lease. Pure. */
+import { parse } from "yaml";
+import { at, textAt } from "../../kubernetes/server/kube-object.ts";
+import { StartProblem } from "./flags.ts";
+
+const KIND = "KubeSchedulerConfiguration";
+const VERSION = "kubescheduler.config.k8s.io/v1";
+
+/** @returns the flags, and those that the file stands for. Its kubeconfig counts before a flag's, as in Kubernetes. @throws StartProblem */
+export function withConfiguration(flags: ReadonlyMap<string, string>, read: (path: string) => string): ReadonlyMap<string, string> {
+  const path = flags.get("config");
+  if (path === undefined) return flags;
+  let file: unknown;
+  try {
+    file = parse(read(path));
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    throw new StartProblem(code?.startsWith("E") === true ? `open ${path}: no such file or directory` : `yaml: ${message.split("\n")[0]!}`, { cause: error });
+  }
+  const [kind, version] = [textAt(file, "kind"), textAt(file, "apiVersion")];
+  if (kind !== KIND || version !== VERSION) throw new StartProblem(`no kind "${kind}" is registered for version "${version}"`);
+  const all = new Map([["leader-elect", String(at(file, "leaderElection.leaderElect") !== false)], ...flags]);
+  const kubeconfig = textAt(file, "clientConnection.kubeconfig");
+  return kubeconfig === "" ? all : all.set("kubeconfig", kubeconfig);
+}
