@@ -165,10 +165,13 @@ export class LabHostMachine implements ShellHost {
       onChange: () => options.onChange(),
     });
     this.memberLog = options.plan.flavour === "kubeadm" ? new Journal(join(folder, "journal", `${own.host}.etcd.jsonl`), clock) : this.journal;
-    // somebody may give such a host's etcd a unit all the same
-    if (this.memberLog !== this.journal) this.journal.follow(({ unit, pid, text }) => unit === "etcd.service" && this.memberLog.add(unit, pid, text));
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
     this.parts = new HostParts(own.host, this.services, this.kubeadm);
+    this.journal.follow((line) => {
+      // somebody may give etcd a unit on a host with a kubelet, too
+      if (line.unit === "etcd.service" && this.memberLog !== this.journal) this.memberLog.add(line.unit, line.pid, line.text);
+      if (this.parts.hearUnit(line)) options.onChange();
+    });
     this.way = accessOf(own, this.unitSettings(), this.files);
     this.bare = options.plan.spare && !this.services.has("etcd.service");
   }

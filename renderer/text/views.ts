@@ -50,7 +50,7 @@ export const viewsText = {
       request: "request",
       reply: "reply",
       beat: "small: heartbeats, drawn every 3 s",
-      leader: "double ring: leader",
+      leader: "thick ring: leader",
       arc: "arc: time left to an election",
       cut: "cut",
     },

@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { LEADS } from "../../core/lab/contract/parts.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
 describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () => {
@@ -15,6 +16,8 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     await typed("kubectl create deployment web --image nginx; kubectl rollout status deployment web --timeout 120s");
     expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName} {.items[*].status.phase}'")).toBe("worker-1 Running");
     expect(await typed("kubectl get lease -n kube-system kube-scheduler -o jsonpath='{.spec.holderIdentity}'")).toMatch(/^control-1_/);
+    const leading = (): string[] => hosts.lab.snapshot().state.services.flatMap(({ name, detail }) => (detail === LEADS ? [name] : []));
+    await expect.poll(() => leading().sort()).toEqual(["kube-controller-manager", "kube-scheduler"]);
     expect(await typed("kubectl create secret generic s --from-literal a=b; etcdctl get /registry/secrets/default/s")).toContain("k8s:enc:aescbc:v1:key1:");
     expect(await typed("etcdctl member list")).toMatch(/, started, control-1, /);
   });
@@ -40,5 +43,6 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     await expect.poll(() => typed("hostname", "m2")).toBe("worker-1\n");
     await hosts.openAfter(0);
     expect(await typed("hostname -f")).toBe("control-1.lab.test\n");
+    expect(await typed("systemctl cat kubelet | grep -c kubeadm", "m2")).toBe("0\n(status 1)");
   });
 });

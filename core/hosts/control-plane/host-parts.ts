@@ -5,7 +5,7 @@ import { LISTENS } from "../apiserver/apiserver-service.ts";
 import { UNIT_FOLDER } from "../host-files.ts";
 import type { Container, ContainerRuntime } from "../kubelet/container-runtime.ts";
 import type { Manifests } from "../kubelet/manifests.ts";
-import { UnitError } from "../shell/world.ts";
+import { type JournalLine, UnitError } from "../shell/world.ts";
 import type { LoadedUnit, ServiceManager } from "../units/service-manager.ts";
 
 const PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
@@ -13,10 +13,13 @@ type PodName = (typeof PODS)[number];
 /** Units that come with packages and are news all the same, as cron and its like are not. */
 const PACKAGED = ["kubelet.service", "haproxy.service"];
 const REASON_CHARS = 200;
+const ACQUIRED = "successfully acquired lease";
 
 export class HostParts {
   /** ids of containers that have said that they work */
   private readonly working = new Set<string>();
+  /** by the unit: the process that has said that it leads */
+  private readonly leading = new Map<string, number>();
 
   /** @param pods undefined on a host without a kubelet */
   constructor(
@@ -32,9 +35,16 @@ export class HostParts {
 
   /** A line of a container's log. @returns whether the views are others now */
   hear(container: string, line: string): boolean {
-    const id = line.includes(container === "kube-apiserver" ? LISTENS : "successfully acquired lease") ? this.newest(container)?.id : undefined;
+    const id = line.includes(container === "kube-apiserver" ? LISTENS : ACQUIRED) ? this.newest(container)?.id : undefined;
     if (id !== undefined) this.working.add(id);
     return id !== undefined;
+  }
+
+  /** The same for a line of the journal. */
+  hearUnit({ unit, pid, text }: JournalLine): boolean {
+    if (!unit.startsWith("kube-") || !text.includes(ACQUIRED)) return false;
+    this.leading.set(unit, pid);
+    return true;
   }
 
   /** @throws UnitError */
@@ -48,7 +58,8 @@ export class HostParts {
 
   private unitView({ name, activity, statusText, substate }: LoadedUnit): ServiceView {
     const active = activity === "deactivating" ? "inactive" : activity;
-    return { host: this.host, name: name.replace(/\.service$/, ""), active, detail: statusText !== "" ? statusText : substate };
+    const leads = this.leading.has(name) && this.leading.get(name) === this.services.status(name).pid;
+    return { host: this.host, name: name.replace(/\.service$/, ""), active, detail: leads ? LEADS : statusText !== "" ? statusText : substate };
   }
 
   private podView(name: PodName): ServiceView | undefined {

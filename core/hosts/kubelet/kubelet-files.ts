@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import type { HostFiles } from "../shell/world.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
 import { KUBERNETES_VERSION, kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
-import { unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
+import { statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import { KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_KUBECONFIG, kubeletConfig, kubeletFlags } from "../../programs/kubeadm/files/kubelet.ts";
 import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../../programs/kubeadm/files/manifests.ts";
@@ -54,8 +54,9 @@ const KUBECONFIGS: readonly (readonly [string, (node: string) => KubeIdentity])[
 
 /** What Kubernetes' packages bring, where it is missing. */
 export function furnishPackages(tree: HostFiles): void {
+  // who gives the kubelet a unit of their own takes it away, and does not find it again at the next opening
+  if (statAt(tree, UNIT) === undefined) put(tree, DROP_IN, DROP_IN_TEXT);
   put(tree, UNIT, UNIT_TEXT);
-  put(tree, DROP_IN, DROP_IN_TEXT);
   put(tree, `${SOURCES}/kubernetes.list`, `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${archiveOf(kubernetesMinor(KUBERNETES_VERSION))} /\n`);
   for (const folder of [MANIFESTS, "/etc/systemd/system/kubelet.service.d", "/etc/sysctl.d", "/etc/modules-load.d", "/etc/apt/keyrings"])
     unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));

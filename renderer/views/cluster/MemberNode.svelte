@@ -145,8 +145,9 @@
   .body { fill: var(--tc); stroke: var(--edge); stroke-width: 1.5; transition: fill var(--change); }
   .faded { fill-opacity: .45; }
   .rim { fill: none; stroke: var(--track); stroke-width: 2; }
-  .rim.left { stroke: var(--ink-2); }
-  .rim.lead { stroke: var(--ink); stroke-width: 2.5; }
+  /* a follower's timer is nearly full all the time: it must not pass for the leader's ring */
+  .rim.left { stroke: var(--ink-3); stroke-width: 1.25; }
+  .rim.lead { stroke: var(--ink); stroke-width: 4; }
   .rim.stand { stroke: var(--ink); stroke-dasharray: 5 4; }
   .hollow { fill: none; stroke: var(--ink-3); stroke-width: 1.5; }
   .hollow.dashed { stroke-dasharray: 4 4; }

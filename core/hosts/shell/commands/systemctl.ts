@@ -86,7 +86,8 @@ const systemctl: ShellCommand = async (io, shell) => {
       return eachUnit(io, verb, names, async (name) => {
         const unit = host.services.status(name);
         const links = host.services.setEnabled(name, verb === "enable");
-        for (const link of options.has("quiet") ? [] : links) io.stderr.write(verb === "enable" ? `Created symlink ${link} → ${unit.file}.\n` : `Removed "${link}".\n`);
+        for (const link of options.has("quiet") ? [] : links)
+          io.stderr.write(verb === "enable" ? `Created symlink ${link} → ${unit.file}.\n` : `Removed "${link}".\n`);
         if (verb === "enable" && fileState(unit) === "static") io.stderr.write(NOT_INSTALLABLE);
         if (options.has("now")) await act(host, verb === "enable" ? "start" : "stop", name, io);
       });
