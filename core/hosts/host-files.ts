@@ -51,6 +51,7 @@ const FOLDERS = [
   "/var/lib",
   "/var/log",
   "/etc/cron.d",
+  "/etc/default",
   "/etc/kubernetes",
   "/bin",
   "/usr/bin",
@@ -84,6 +85,7 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
   for (const [name, text] of Object.entries(FIRST_ACCOUNTS)) write(tree, `/etc/${name}`, text);
   write(tree, "/etc/os-release", 'PRETTY_NAME="Quorum Lab host"\nNAME="Quorum Lab"\nID=quorum-lab\nHOME_URL="https://etcd.io/"\n');
   write(tree, "/etc/hosts", ["127.0.0.1\tlocalhost", ...all.map((host) => `${host.address}\t${host.host}`)].join("\n") + "\n");
+  write(tree, "/etc/fstab", "# <file system> <mount point> <type> <options> <dump> <pass>\n/dev/vda1 / ext4 defaults 0 1\n");
   write(tree, CONFIG_PATH, DEFAULT_CONFIG);
   if (plan.flavour === "kubeadm") {
     furnishPackages(tree);

@@ -37,7 +37,7 @@ beforeEach(() => {
     tree,
     journal,
     clock,
-    hostName: "m1",
+    hostName: () => "m1",
     onChange: () => undefined,
     startProgram: (command, environment, cwd, log, how) => scripts.start(command, environment, cwd, log, how),
   });

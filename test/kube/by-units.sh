@@ -68,7 +68,9 @@ on control-1 '
 on worker-1 '
   download kubelet kube-proxy
   rm -r /usr/lib/systemd/system/kubelet.service.d
-  containerd config default | grep -q SystemdCgroup
+  containerd config default > /etc/containerd/config.toml
+  crictl config --set runtime-endpoint=unix:///run/containerd/containerd.sock --set debug=false
+  [ $(crictl config --get debug) = false ]
   unit kube-proxy
   unit kubelet --kubeconfig /root/worker.kubeconfig'
 

@@ -18,6 +18,8 @@ describe.skipIf(real("true").status !== 0)("as the machine's ip (needs iproute2,
     "ip link show lo; ip -o l | cut -d: -f1,2; ip -br link show lo",
     "ip route | grep default | awk '{print $1, $5, $9}'; ip r show default | wc -l",
     "ip addr show eth1; echo $?",
+    `ip --json addr show eth0 | jq -c '.[] | [.ifname, .address, .mtu, (.addr_info[] | select(.family == "inet") | .local, .prefixlen, .scope)]'`,
+    `ip -j route | jq -r '.[] | select(.dst == "default") | .dev, .prefsrc'; ip -j link | jq -r '.[].link_type'`,
     "ip route get m2; echo $?; ip route get 1.2.3.999; ip route get 127.2 | grep -o '127.2[.0]*'",
   ])("%s", async (line) => {
     const { stdout, stderr } = real(line);

@@ -58,7 +58,7 @@ export function furnishPackages(tree: HostFiles): void {
   if (statAt(tree, UNIT) === undefined) put(tree, DROP_IN, DROP_IN_TEXT);
   put(tree, UNIT, UNIT_TEXT);
   put(tree, `${SOURCES}/kubernetes.list`, `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${archiveOf(kubernetesMinor(KUBERNETES_VERSION))} /\n`);
-  for (const folder of [MANIFESTS, "/etc/systemd/system/kubelet.service.d", "/etc/sysctl.d", "/etc/modules-load.d", "/etc/apt/keyrings"])
+  for (const folder of [MANIFESTS, "/etc/systemd/system/kubelet.service.d", "/etc/sysctl.d", "/etc/modules-load.d", "/etc/apt/keyrings", "/etc/containerd"])
     unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));
 }
 

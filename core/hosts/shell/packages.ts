@@ -1,4 +1,4 @@
-/** The packages of a host that can change: Kubernetes' three, from pkgs.k8s.io with an archive for each minor version, and haproxy. */
+/** The packages of a host whose versions can change: Kubernetes' three, from pkgs.k8s.io with an archive for each minor version. */
 import { dirname } from "node:path";
 import { KUBERNETES_RELEASES, KUBERNETES_VERSION, kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "../../ground/platform/rights/fs.ts";

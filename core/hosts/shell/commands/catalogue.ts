@@ -106,6 +106,7 @@ export { commands as top } from "./top.ts";
 export { commands as touch } from "./touch.ts";
 export { commands as tput } from "./tput.ts";
 export { commands as tr } from "./tr.ts";
+export { commands as ufw } from "./ufw.ts";
 export { commands as watch } from "./watch.ts";
 export { commands as wc } from "./wc.ts";
 export { commands as which } from "./which.ts";

@@ -1,4 +1,5 @@
 /** crictl over a host's container runtime: ps, pods, images, inspect, inspectp, logs, exec, stop, rm, stopp, rmp, info, version. */
+import { existsSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { ContainerError, type ContainerDesk, type ContainerRow, type PodRow } from "../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
@@ -23,10 +24,11 @@ const crictl: ShellCommand = async (io, shell) => {
   const desk = shell.host.containers;
   if (given === undefined || given === "help") {
     io.stdout.write(
-      "NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nCOMMANDS:\n   exec images info inspect inspectp logs pods ps rm rmp stop stopp version\n",
+      "NAME:\n   crictl - client for CRI\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nCOMMANDS:\n   config exec images info inspect inspectp logs pods ps rm rmp stop stopp version\n",
     );
     return 0;
   }
+  if (given === "config") return configure(io, rest);
   const isStopped = shell.host.services.list().some((unit) => unit.name === "containerd.service" && unit.pid === null && unit.lastPid !== undefined);
   if (desk === undefined || isStopped) {
     io.stderr.write(
@@ -57,6 +59,21 @@ const crictl: ShellCommand = async (io, shell) => {
     return 1;
   }
 };
+
+/** `crictl config --set NAME=VALUE ...` or `NAME VALUE`: it is written down, and there is one runtime whatever it says. */
+function configure(io: ProgramIo, words: readonly string[]): number {
+  const options = new Arguments(words, "set: get: list");
+  const path = io.path("/etc/crictl.yaml");
+  const lines = existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : [];
+  const settings = new Map(lines.map((line) => [line.split(":")[0]!, line.slice(line.indexOf(":") + 1).trim()]));
+  const pairs = [...options.values("set").flatMap((one) => one.split(",").map((pair) => pair.split(/=(.*)/))), options.words];
+  for (const [name, value] of pairs) if (name !== undefined && value !== undefined) settings.set(name, value);
+  const text = [...settings].map(([name, value]) => `${name}: ${value}\n`).join("");
+  if (options.has("get")) io.stdout.write(`${settings.get(options.value("get")!) ?? ""}\n`);
+  else if (options.has("list")) io.stdout.write(text);
+  else writeFileSync(path, text);
+  return 0;
+}
 
 interface Verb {
   readonly options: string;

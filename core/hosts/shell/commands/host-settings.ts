@@ -1,9 +1,10 @@
-/** hostnamectl and timedatectl: what a host is called, and what time it has. */
+/** hostnamectl, timedatectl and lsb_release: what a host is called, what time it has, and what system. */
 import { arch } from "node:os";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { RELEASE } from "../kernel/machine.ts";
 import { skewOf } from "./felt-faults.ts";
+import { type Tool, tool } from "./tool.ts";
 import { unitTime } from "./unit-status.ts";
 import { existsSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
@@ -31,10 +32,10 @@ function table(io: ProgramIo, rows: readonly (readonly [name: string, value: str
   return 0;
 }
 
-function system({ host }: ShellControl): string {
+function released({ host }: ShellControl, name: string, otherwise: string): string {
   const file = host.files.real("/etc/os-release");
   const text = existsSync(file) ? readFileSync(file, "utf8") : "";
-  return /^PRETTY_NAME="?(.*?)"?$/m.exec(text)?.[1] ?? "Linux";
+  return new RegExp(`^${name}="?(.*?)"?$`, "m").exec(text)?.[1] ?? otherwise;
 }
 
 /** systemd takes capitals and blanks too, for a pretty name, and makes a host's name of what is left. */
@@ -64,7 +65,7 @@ const hostnamectl = manager("hostnamectl", "static transient pretty no-ask-passw
     return table(io, [
       ["Static hostname", written],
       ...(now === written ? [] : [["Transient hostname", now] as const]),
-      ["Operating System", system(shell)],
+      ["Operating System", released(shell, "PRETTY_NAME", "Linux")],
       ["Kernel", `Linux ${RELEASE}`],
       ["Architecture", { x64: "x86-64" }[arch() as string] ?? arch()],
     ]);
@@ -113,4 +114,20 @@ const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-syst
   },
 });
 
-export const commands: Commands = { hostnamectl, timedatectl };
+const RELEASE_LINES = [
+  ["i", "Distributor ID", "NAME"],
+  ["d", "Description", "PRETTY_NAME"],
+  ["r", "Release", "VERSION_ID"],
+  ["c", "Codename", "VERSION_CODENAME"],
+] as const;
+
+function release(call: Tool): void {
+  for (const [letter, title, name] of RELEASE_LINES)
+    if (call.has(letter) || call.has("a")) call.write(`${call.has("s") ? "" : `${title}:\t`}${released(call.shell, name, "n/a")}\n`);
+}
+
+export const commands: Commands = {
+  hostnamectl,
+  timedatectl,
+  lsb_release: tool("lsb_release", "i,id d,description r,release c,codename a,all s,short", release),
+};

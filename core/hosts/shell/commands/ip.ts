@@ -79,6 +79,26 @@ function routeLines(address: string, [verb, target = ""]: readonly string[], { o
   return target === "default" ? all.slice(0, 1) : all;
 }
 
+/** For `ip -json`: the fields that scripts take. */
+function interfaceObject({ name, flags, queue, state, link, mac, address, scope }: Interface, ifindex: number, withAddress: boolean): object {
+  const own = { ifindex, ifname: name, flags: flags.slice(1, -1).split(","), mtu: Number(queue.split(" ")[1]), operstate: state };
+  const addresses = withAddress && { addr_info: [{ family: "inet", local: address, prefixlen: 8, scope, label: name }] };
+  return { ...own, link_type: link.split(" ")[0], address: mac, ...addresses };
+}
+
+function routeObject(line: string): object {
+  const after = (word: string): string | undefined => new RegExp(` ${word} (\\S+)`).exec(line)?.[1];
+  return {
+    dst: line.split(" ")[0],
+    gateway: after("via"),
+    dev: after("dev"),
+    protocol: after("proto"),
+    scope: after("scope"),
+    prefsrc: after("src"),
+    flags: [],
+  };
+}
+
 const ip: ShellCommand = async (io, { host }) => {
   const refuse = (text: string): number => {
     io.stderr.write(`${text}\n`);
@@ -90,20 +110,23 @@ const ip: ShellCommand = async (io, { host }) => {
   // each word may be cut short
   const object = ["address", "link", "route"].find((one) => one.startsWith(given));
   const shows = ["show", "list", "ls"].some((one) => one.startsWith(verb)) && !(object === "link" && verb === "s");
-  if (object === undefined || has(/^--?j/) || !(shows || (object === "route" && verb === "get")))
-    return refuse("ip: the lab has ip address, ip link and ip route, to look at, as text");
+  if (object === undefined || !(shows || (object === "route" && verb === "get"))) return refuse("ip: the lab has ip address, ip link and ip route, to look at");
   // it asks for no names
   if (verb === "get" && rest[0] !== undefined && !isIPv4(filledUp(rest[0].replace(/\/\d+$/, ""))) && !rest[0].includes(":"))
     return refuse(`Error: any valid prefix is expected rather than "${rest[0]}".`);
   const after = (word: string): string | undefined => (rest.includes(word) ? rest[rest.indexOf(word) + 1] : undefined);
+  const asJson = (all: readonly object[]): string[] => [JSON.stringify(all, undefined, has(/^--?p/) ? 4 : undefined)];
   let lines: string[];
-  if (object === "route") lines = routeLines(host.address, [verb, ...rest], form);
-  else {
+  if (object === "route") {
+    const routes = routeLines(host.address, [verb, ...rest], form);
+    lines = has(/^--?j/) ? asJson(routes.map(routeObject)) : routes;
+  } else {
     const all = interfacesOf(host.address);
     const name = after("dev") ?? rest.find((word, at) => !/^(scope|up|primary)$/.test(word) && rest[at - 1] !== "scope");
     if (name !== undefined && !all.some((one) => one.name === name)) return refuse(`Device "${name}" does not exist.`);
     const isWanted = (one: Interface): boolean => one.name === (name ?? one.name) && one.scope === (after("scope") ?? one.scope);
-    lines = all.flatMap((one, at) => (isWanted(one) ? (object === "link" ? linkLines : addressLines)(one, at + 1, form) : []));
+    if (has(/^--?j/)) lines = asJson(all.flatMap((one, at) => (isWanted(one) ? [interfaceObject(one, at + 1, object === "address")] : [])));
+    else lines = all.flatMap((one, at) => (isWanted(one) ? (object === "link" ? linkLines : addressLines)(one, at + 1, form) : []));
   }
   io.stdout.write(lines.map((line) => `${line}\n`).join(""));
   return 0;

@@ -1,9 +1,10 @@
-/** apt-get, apt, apt-cache, apt-mark, dpkg, yum and dnf. Kubernetes' packages and haproxy are installed; of all others a host says whether it has them. */
+/** apt-get, apt, apt-cache, apt-mark, dpkg, yum and dnf. Kubernetes' packages, etcd and haproxy are installed; of all others a host says whether it has them. */
 import { matches } from "../language/patterns.ts";
 import { MACHINE } from "../kernel/machine.ts";
 import { compareReleases, kubernetesMinor } from "../../../ground/platform/kubernetes-versions.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { archiveOf, KUBERNETES_PACKAGES, Packages, packageVersion } from "../packages.ts";
+import { installService, missingService } from "../service-packages.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 
 /** Where a package's program has another name. */
@@ -28,58 +29,28 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   "apt-transport-https": "apt",
   "ca-certificates": "update-ca-certificates",
   "kubernetes-cni": "kubelet",
+  "lsb-release": "lsb_release",
+  "golang-cfssl": "cfssl",
+  dnsutils: "dig",
+  "bind-utils": "dig",
   "containerd.io": "ctr",
 };
 
-const HAPROXY_UNIT = "/usr/lib/systemd/system/haproxy.service";
-const HAPROXY: Readonly<Record<string, string>> = {
-  [HAPROXY_UNIT]: `[Unit]
-Description=HAProxy Load Balancer
-
-[Service]
-Type=notify
-ExecStart=/usr/sbin/haproxy -Ws -f /etc/haproxy/haproxy.cfg
-Restart=always
-
-[Install]
-WantedBy=multi-user.target
-`,
-  "/etc/haproxy/haproxy.cfg": `global
-\tlog /dev/log\tlocal0
-\tuser haproxy
-\tgroup haproxy
-\tdaemon
-
-defaults
-\tlog\tglobal
-\tmode\thttp
-\toption\thttplog
-\ttimeout connect 5000
-\ttimeout client  50000
-\ttimeout server  50000
-`,
-};
+/** What guides install first, for a kubelet or for apt itself. Nobody here needs them. */
+const PREREQUISITES =
+  /^(socat|conntrack(-tools)?|ipset|ipvsadm|ebtables|ethtool|bash-completion|software-properties-common|gnupg-agent|yum-utils|epel-release|libseccomp2?|chrony)$/;
 
 const ARCHITECTURE = MACHINE === "aarch64" ? "arm64" : "amd64";
 
 const wordsOf = ({ argv }: ProgramIo): string[] => argv.filter((word) => !word.startsWith("-"));
 
-async function installHaproxy(io: ProgramIo, { host }: ShellControl, packages: Packages): Promise<void> {
-  for (const [path, text] of Object.entries(HAPROXY)) if (!packages.has(path)) packages.write(path, text);
-  io.stdout.write("Setting up haproxy ...\n");
-  host.services.reload();
-  host.services.setEnabled("haproxy", true);
-  // one that does not start says so in its journal
-  await host.services.start("haproxy").catch(() => undefined);
-}
-
-async function install(io: ProgramIo, shell: ShellControl, asked: readonly string[]): Promise<number> {
+async function install(io: ProgramIo, shell: ShellControl, asked: readonly string[], isDebian: boolean): Promise<number> {
   const packages = new Packages(shell.host.files);
   const here = new Set(shell.commandNames());
   const errors: string[] = [];
   const wanted = asked.map((word) => {
     const [name = "", version] = word.split("=");
-    if (!here.has(PROGRAMS[name] ?? name)) errors.push(`Unable to locate package ${word}`);
+    if (!here.has(PROGRAMS[name] ?? name) && !PREREQUISITES.test(name)) errors.push(`Unable to locate package ${word}`);
     if (!KUBERNETES_PACKAGES.includes(name)) return { name, release: undefined };
     const now = packages.installed(name);
     const fits = (one: string): boolean =>
@@ -94,21 +65,27 @@ async function install(io: ProgramIo, shell: ShellControl, asked: readonly strin
     return { name, release };
   });
   for (const { name, release } of wanted) {
-    if (release === undefined && name === "haproxy" && !packages.has(HAPROXY_UNIT)) await (errors.length === 0 && installHaproxy(io, shell, packages));
-    else if (release === undefined && here.has(PROGRAMS[name] ?? name) && !errors.some((one) => one.includes(`'${name}'`)))
+    const service = missingService(name, isDebian, shell);
+    if (service !== undefined) {
+      if (errors.length > 0) continue;
+      io.stdout.write(`Setting up ${name} ...\n`);
+      await installService(service, io, shell);
+    } else if (release === undefined && here.has(PROGRAMS[name] ?? name) && !errors.some((one) => one.includes(`'${name}'`)))
       io.stdout.write(`${name} is already the newest version.\n`);
     else if (release !== undefined && errors.length === 0) {
       packages.change(name, { release });
       io.stdout.write(`Setting up ${name} (${packageVersion(release)}) ...\n`);
     }
   }
+  const passed = asked.filter((name) => PREREQUISITES.test(name));
+  if (passed.length > 0) shell.remark(`passed over, as nothing in a lab needs them: ${passed.join(", ")}`);
   for (const error of new Set(errors)) io.stderr.write(`E: ${error}\n`);
   return errors.length > 0 ? 100 : 0;
 }
 
-const apt: ShellCommand = async (io, shell) => {
+async function manage(io: ProgramIo, shell: ShellControl, isDebian: boolean): Promise<number> {
   const [verb, ...names] = wordsOf(io);
-  if (verb === "install") return install(io, shell, names);
+  if (verb === "install") return install(io, shell, names, isDebian);
   if (verb === "update" && shell.host.containers !== undefined) {
     io.stdout.write(
       `${new Packages(shell.host.files)
@@ -119,10 +96,13 @@ const apt: ShellCommand = async (io, shell) => {
     return 0;
   }
   shell.remark(
-    "hosts of a lab have no package archive but for Kubernetes and haproxy: what they have is installed, and etcd's releases come by curl or wget from GitHub's addresses",
+    "hosts of a lab have no package archive but for Kubernetes, etcd and haproxy: what they have is installed, and etcd's releases come by curl or wget from GitHub's addresses",
   );
   return verb === "update" || verb === "upgrade" ? 0 : 100;
-};
+}
+
+const apt: ShellCommand = (io, shell) => manage(io, shell, true);
+const yum: ShellCommand = (io, shell) => manage(io, shell, false);
 
 const aptCache: ShellCommand = async (io, { host }) => {
   const [verb = "", ...names] = wordsOf(io);
@@ -190,4 +170,4 @@ const dpkg: ShellCommand = async (io, { host }) => {
   return Number(missing.length > 0);
 };
 
-export const commands: Commands = { dpkg, "apt-get": apt, apt, yum: apt, dnf: apt, "apt-cache": aptCache, "apt-mark": aptMark };
+export const commands: Commands = { dpkg, "apt-get": apt, apt, yum, dnf: yum, "apt-cache": aptCache, "apt-mark": aptMark };

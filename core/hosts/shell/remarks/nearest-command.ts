@@ -46,7 +46,6 @@ const SAME_WORK: Readonly<Record<string, string>> = {
   ntpq: "chronyc sources",
   at: "systemd-run --on-active=SPAN",
   "firewall-cmd": "iptables",
-  ufw: "iptables",
 };
 
 /** Almost every short name is near to another one. */

@@ -26,7 +26,7 @@ const STABLE = new RegExp(String.raw`${KUBERNETES_PLACE}stable\.txt$`);
 const CFSSL = /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\/v[\d.]+|pkg\.cfssl\.org\/R[\d.]+)\/(cfssl|cfssljson|cfssl-certinfo)_[\w.-]+$/;
 
 /** Nothing is signed by it: a lab's packages come from nowhere. */
-const PACKAGE_KEY = /^https:\/\/pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/;
+const PACKAGE_KEY = /^https:\/\/(pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/;
 const NO_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n${btoa("Made by this lab: nothing was downloaded.\n")}\n-----END PGP PUBLIC KEY BLOCK-----\n`;
 
 /** The archive or the program behind an address; undefined where it is no release that the lab has. */
