@@ -8,6 +8,9 @@ import type { AuthCalls, RequestContext } from "./api.ts";
 import { throughRaft } from "./kv-requests.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { isSince37 } from "../../ground/platform/etcd-versions.ts";
+import { requestTimeoutMs } from "./options.ts";
+
+const VERSION_POLL_MS = 20;
 
 export class AuthRequests implements AuthCalls {
   constructor(private readonly parts: MemberParts) {}
@@ -126,10 +129,19 @@ export class AuthRequests implements AuthCalls {
   private async hashed<T extends { readonly password: string }>(request: T): Promise<T & { hashedPassword: string }> {
     const { passwords, state } = this.parts;
     const hash = await passwords.hash(request.password, state.bcryptCost);
+    await this.untilVersionIsDecided();
     return { ...request, password: this.beforeVersion35() ? request.password : "", hashedPassword: hash.toString("base64") };
   }
 
+  /** That takes a moment after a new cluster's first election. Without waiting, the first password of any cluster might stand in its log. */
+  private async untilVersionIsDecided(): Promise<void> {
+    const { state, clock, options } = this.parts;
+    const deadline = clock.monotonic() + requestTimeoutMs(options);
+    while (state.cluster.version() === undefined && clock.monotonic() < deadline) await new Promise<void>((resolve) => clock.after(VERSION_POLL_MS, resolve));
+  }
+
+  /** Also while nobody knows. */
   private beforeVersion35(): boolean {
-    return /^3\.[0-4]\./.test(this.parts.state.cluster.version() ?? "");
+    return /^3\.[0-4]\./.test(this.parts.state.cluster.version() ?? "3.0.0");
   }
 }

@@ -1,6 +1,7 @@
 /** What a control plane is made of, beside etcd and the API server. kubeadm and the kubelet are of the version that the host's package has. */
 import { VERSION_VARIABLE } from "../../../ground/platform/etcd-versions.ts";
 import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../../ground/platform/kubernetes-versions.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
 import { Packages } from "../packages.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { program } from "./program.ts";
@@ -24,9 +25,14 @@ const kubelet: ShellCommand = async (io, { host }) => {
 const haproxy: ShellCommand = async (io, { host }) =>
   (await import("../../../programs/haproxy/index.ts")).haproxy(io, (ports) => host.notifyReady?.(io, ports));
 
+function refused(io: ProgramIo, why: string): number {
+  io.stderr.write(`lab: ${why}\n`);
+  return 1;
+}
+
 function part(name: string): ShellCommand {
   return async (io, { host }) => {
-    if (io.argv[0] !== "--version" && host.runPart !== undefined) return host.runPart(name, io);
+    if (io.argv[0] !== "--version") return host.runPart?.(name, io) ?? refused(io, `${name} cannot be started in a container`);
     io.stdout.write(`Kubernetes ${KUBERNETES_VERSION}\n`);
     return 0;
   };
@@ -43,10 +49,9 @@ const CONTAINERD_CONFIG = `version = 2
 `;
 
 const containerd: ShellCommand = async (io) => {
-  const isConfig = io.argv.join(" ") === "config default";
-  if (isConfig) io.stdout.write(CONTAINERD_CONFIG);
-  else io.stderr.write("lab: here containerd runs as its unit alone, and no container really runs: systemctl status containerd, crictl ps\n");
-  return Number(!isConfig);
+  if (io.argv.join(" ") !== "config default") return refused(io, "here containerd runs as its unit alone: systemctl status containerd, crictl ps");
+  io.stdout.write(CONTAINERD_CONFIG);
+  return 0;
 };
 
 export const commands: Commands = {
