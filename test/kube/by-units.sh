@@ -66,7 +66,9 @@ on control-1 '
   unit kube-scheduler --config /root/scheduler.yaml
   unit kube-controller-manager --kubeconfig /root/manager.kubeconfig --use-service-account-credentials --root-ca-file /root/ca.crt'
 on worker-1 '
-  download kubelet kube-proxy
+  iptables -F; iptables -t nat -F; iptables -X; iptables -P FORWARD ACCEPT
+  curl -sL https://dl.k8s.io/v1.32.4/kubernetes-node-linux-$ARCH.tar.gz | tar xz
+  cp kubernetes/node/bin/{kubelet,kube-proxy} /usr/local/bin/
   rm -r /usr/lib/systemd/system/kubelet.service.d
   containerd config default > /etc/containerd/config.toml
   crictl config --set runtime-endpoint=unix:///run/containerd/containerd.sock --set debug=false

@@ -124,13 +124,16 @@ const IDLE: Readonly<Record<string, Flag>> = {
       "enable-aggregator-routing=false enable-garbage-collector=true enable-logs-handler=true enable-priority-and-fairness=true " +
       "encryption-provider-config-automatic-reload=false permit-address-sharing=false permit-port-sharing=false profiling=true " +
       "service-account-extend-token-expiration=true service-account-lookup=true shutdown-send-retry-after=false " +
-      "audit-log-compress=false",
+      "audit-log-compress=false aggregator-reject-forwarding-redirect=true audit-log-batch-throttle-enable=false " +
+      "audit-log-truncate-enabled=false audit-webhook-batch-throttle-enable=true audit-webhook-truncate-enabled=false " +
+      "log-json-split-stream=false log-text-split-stream=false",
   ),
   ...idle(
     "number",
     "apiserver-count=1 audit-log-maxage=0 audit-log-maxbackup=0 audit-log-maxsize=0 default-watch-cache-size=100 " +
       "delete-collection-workers=1 http2-max-streams-per-connection=0 max-connection-bytes-per-sec=0 " +
-      "max-mutating-requests-inflight=200 max-requests-inflight=400 min-request-timeout=1800 kubelet-port=10250",
+      "max-mutating-requests-inflight=200 max-requests-inflight=400 min-request-timeout=1800 kubelet-port=10250 " +
+      "default-not-ready-toleration-seconds=300 default-unreachable-toleration-seconds=300",
   ),
   ...idle(
     "duration",
@@ -151,7 +154,12 @@ const IDLE: Readonly<Record<string, Flag>> = {
       "peer-advertise-ip peer-advertise-port peer-ca-file proxy-client-cert-file proxy-client-key-file " +
       "requestheader-uid-headers runtime-config service-account-jwks-uri " +
       "show-hidden-metrics-for-version strict-transport-security-directives tls-cipher-suites tls-min-version tls-sni-cert-key " +
-      "tracing-config-file vmodule watch-cache-sizes",
+      "tracing-config-file vmodule watch-cache-sizes admission-control allow-metric-labels allow-metric-labels-manifest " +
+      "audit-log-batch-buffer-size audit-log-batch-max-wait audit-log-batch-throttle-burst audit-log-batch-throttle-qps " +
+      "audit-log-truncate-max-batch-size audit-log-truncate-max-event-size audit-webhook-batch-buffer-size audit-webhook-batch-max-size " +
+      "audit-webhook-batch-max-wait audit-webhook-batch-throttle-burst audit-webhook-batch-throttle-qps audit-webhook-initial-backoff " +
+      "audit-webhook-truncate-max-batch-size audit-webhook-truncate-max-event-size audit-webhook-version disabled-metrics " +
+      "log-json-info-buffer-size log-text-info-buffer-size service-account-signing-endpoint",
   ),
 };
 const ALL: Readonly<Record<string, Flag>> = { ...FLAGS, ...IDLE };

@@ -105,6 +105,8 @@ const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-syst
     return 0;
   },
   "set-time": unsettable("time: Automatic time synchronization is enabled"),
+  "set-local-rtc": (io, shell, words, options) =>
+    /^(no|false|off|0)$/.test(words[0] ?? "") ? 0 : unsettable("local RTC: Access denied")(io, shell, words, options),
   "set-ntp": (io, shell, words, options) => (/^(yes|true|on|1)$/.test(words[0] ?? "") ? 0 : unsettable("ntp: Access denied")(io, shell, words, options)),
   "set-timezone": (io, shell, [zone = ""]) => {
     if (/^((Etc\/)?(UTC|GMT)|Universal|Zulu)$/.test(zone)) return 0;

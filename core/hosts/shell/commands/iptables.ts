@@ -6,7 +6,7 @@ import { addRule, dropped, type LinkRule, removeRules, rulesOf } from "./link-ru
 
 const OPTIONS =
   "append,A: insert,I: delete,D: check,C: policy,P: new-chain,N: table,t: source,s,src: destination,d,dst: protocol,p,proto: match,m: " +
-  "dport,destination-port,dports: sport,source-port,sports: in-interface,i: out-interface,o: comment: jump,j: flush,F list,L list-rules,S numeric,n " +
+  "dport,destination-port,dports: sport,source-port,sports: in-interface,i: out-interface,o: comment: jump,j: flush,F delete-chain,X zero,Z list,L list-rules,S numeric,n " +
   "verbose,v wait,w line-numbers";
 
 const CHAINS = ["INPUT", "FORWARD", "OUTPUT"] as const;
@@ -97,6 +97,9 @@ function found(shell: ShellControl, chain: string, options: Arguments): LinkRule
 function perform(shell: ShellControl, options: Arguments): string {
   const { words } = options;
   const table = options.value("table") ?? "filter";
+  // what tidies up after kubeadm finds nothing to do
+  const isTidy = options.has("delete-chain") || options.has("zero") || (options.has("policy") && words[0] === "ACCEPT");
+  if (options.has("flush") ? /^(nat|mangle|raw)$/.test(table) : isTidy && words.length <= Number(options.has("policy"))) return "";
   if (table !== "filter") throw new Refusal(`of tables the lab has filter, not ${table}`);
   const [chain] = words;
   if (options.has("list") || options.has("list-rules")) return listed(shell, chain, options);

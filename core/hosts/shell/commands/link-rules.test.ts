@@ -59,13 +59,21 @@ describe("iptables", () => {
     expect(faults()).toEqual([]);
     expect((await runLines(world, "iptables -A INPUT -j DROP; fault heal; iptables -S | grep -c DROP")).out).toBe("all faults are healed\n0\n");
   });
+  it("finds nothing to tidy up in other tables, and leaves the cuts", async () => {
+    const ran = await runLines(
+      world,
+      "iptables -A INPUT -s m2 -j DROP; iptables -t nat -F && iptables -X && iptables -P FORWARD ACCEPT && iptables -S | grep -c DROP; iptables -F",
+    );
+    expect([ran.out, ran.err, faults()]).toEqual(["1\n", "", []]);
+  });
+
   it("refuses by name what is no cut between hosts", async () => {
     const ran = await runLines(
       world,
       "iptables -A INPUT -p tcp --dport 2379 -j DROP; echo $?",
       "iptables -A INPUT -s 10.0.0.1 -j DROP",
       "iptables -A INPUT -s m2 -j REJECT",
-      "iptables -t nat -F",
+      "iptables -t nat -A OUTPUT -j DROP",
       "iptables -P INPUT DROP",
     );
     expect(ran.out).toBe("2\n");

@@ -15,12 +15,15 @@ const PLACE =
 
 const README = "etcd, etcdctl and etcdutl of this lab, laid out as in etcd's own release archives.\nNothing was downloaded from the network.\n";
 
-/** Kubernetes' programs come as they are. */
+const NODE = ["kubectl", "kubeadm", "kubelet", "kube-proxy"];
+const SERVER = [...NODE, "kube-apiserver", "kube-scheduler", "kube-controller-manager"];
+const BUNDLES: Readonly<Record<string, readonly string[]>> = { client: ["kubectl"], node: NODE, server: SERVER };
+
 const KUBERNETES_PLACE = String.raw`^https://(?:(?:cdn\.)?dl\.k8s\.io|storage\.googleapis\.com/kubernetes-release)/(?:release/)?`;
-const KUBERNETES = new RegExp(
-  String.raw`${KUBERNETES_PLACE}v[\d.]+/bin/linux/\w+/(kube(?:-apiserver|-scheduler|-controller-manager|-proxy|ctl|adm|let))(\.sha256)?$`,
-);
 const STABLE = new RegExp(String.raw`${KUBERNETES_PLACE}stable\.txt$`);
+const BUNDLE = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/kubernetes-(client|node|server)-linux-\w+\.tar\.gz$`);
+/** Kubernetes' programs also come as they are. */
+const KUBERNETES = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/bin/linux/\w+/(${SERVER.join("|")})(\.sha256)?$`);
 
 /** So do cfssl's, under two addresses that guides name. */
 const CFSSL = /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\/v[\d.]+|pkg\.cfssl\.org\/R[\d.]+)\/(cfssl|cfssljson|cfssl-certinfo)_[\w.-]+$/;
@@ -37,15 +40,20 @@ export async function releaseAt(url: string): Promise<Buffer | undefined> {
   if (STABLE.test(url)) return Buffer.from(KUBERNETES_VERSION);
   const [, alone, sum] = KUBERNETES.exec(url) ?? CFSSL.exec(url) ?? [];
   if (alone !== undefined) return Buffer.from(sum === undefined ? programFile(alone) : hash("sha256", programFile(alone)));
+  const bundle = BUNDLE.exec(url)?.[1];
+  if (bundle !== undefined) return archiveOf(`kubernetes/${bundle}/bin`, BUNDLES[bundle]!);
   const [, version = "", folder] = PLACE.exec(url) ?? [];
-  if (folder === undefined) return undefined;
+  return folder === undefined ? undefined : archiveOf(folder, ["etcd", "etcdctl", "etcdutl"], isEtcdMinor(minorOf(version)) ? version : undefined, README);
+}
+
+async function archiveOf(folder: string, programs: readonly string[], version?: string, readme?: string): Promise<Buffer> {
   const at = Math.floor(Date.now() / 1000);
   const archive = writeTar(async (add) => {
     await add({ path: `${folder}/`, kind: "folder", mode: 0o755, size: 0, target: "", at });
     const file = (name: string, text: string, mode: number): Promise<void> =>
       add({ path: `${folder}/${name}`, kind: "file", mode, size: Buffer.byteLength(text), target: "", at }, Buffer.from(text));
-    for (const program of ["etcd", "etcdctl", "etcdutl"]) await file(program, programFile(program, isEtcdMinor(minorOf(version)) ? version : undefined), 0o755);
-    await file("README.md", README, 0o644);
+    for (const program of programs) await file(program, programFile(program, version), 0o755);
+    if (readme !== undefined) await file("README.md", readme, 0o644);
   });
   return gzipSync(await buffer(archive));
 }
