@@ -141,3 +141,6 @@ echo "$1 $#"
 ### a word that is not a good name
 echo "${a.b}"
 echo "code $?"
+### nullglob leaves a bracket that does not close
+shopt -s nullglob; check='[ -d . ]'
+$check && echo yes; text='a[b'; echo $text none[ab]

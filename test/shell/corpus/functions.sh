@@ -132,3 +132,12 @@ greet; greet lab
 ### a function that reads its input line by line
 number() { local i=0 l; while IFS= read -r l; do echo "$((++i)) $l"; done; }
 printf '  a\nb\n' | number
+### a library knows its own file, in its functions too
+mkdir lib
+cat > lib/common.sh <<'END'
+here() { dirname "${BASH_SOURCE[0]}"; echo "$(echo "${BASH_SOURCE[*]}")"; caller 0; }
+needs() { eval 'missing-command'; }
+END
+. lib/common.sh
+outer() { here; }
+outer; needs

@@ -37,3 +37,6 @@ nice -10 echo a; nice --adjustment=5 echo b; nice -n5 sh -c 'exit 3'; echo "code
 nice -n x true; echo "code $?"; nice -n 5; echo "code $?"; nice --frob true; echo "code $?"; nohup; echo "code $?"
 ### small programs refuse what they do not know
 for name in whoami nproc printenv sync; do $name --frob; echo "code $?"; done; whoami a; sync nosuch; nproc --ignore=1000
+### a script starts itself again with bash by its path
+[ -n "$AGAIN" ] || AGAIN=1 exec /bin/bash "$0" second
+echo "$1"; command -v /bin/sh; exec /bin/echo last

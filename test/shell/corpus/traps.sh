@@ -157,3 +157,7 @@ trap 'echo cleaning; rm missing 2> /dev/null; echo "not here"' ERR
 trap 'echo ended' 0 1 2 3 6 11 15
 trap -p ABRT SEGV
 trap : 99; echo $?
+### the debug trap leaves the last exit code alone
+trap ':' DEBUG
+(exit 3) || code=$?
+false | true; echo "$code ${PIPESTATUS[*]}"

@@ -66,7 +66,9 @@ export class Fields {
     this.end();
     return this.done.map((field) => {
       const text = field.length === 1 ? field[0]!.text : field.map((piece) => piece.text).join("");
-      const isPattern = field.some((piece) => !piece.quoted && /[*?[]|[@!+]\(/.test(piece.text));
+      // a bracket that does not close is text: `nullglob` is not to take the name of `[` away
+      const special = text.includes("]") ? /[*?[]|[@!+]\(/ : /[*?]|[@!+]\(/;
+      const isPattern = field.some((piece) => !piece.quoted && special.test(piece.text));
       return { text, pattern: isPattern ? field.map((piece) => (piece.quoted ? patternQuoted(piece.text) : piece.text)).join("") : undefined };
     });
   }

@@ -27,6 +27,11 @@ export const SHELLS: ReadonlySet<string> = new Set(["bash", "sh", "dash", "ash",
 /** What a shell does by itself is a program, too, where another one starts it: `xargs echo`. */
 export const BUILT_IN: ReadonlySet<string> = new Set(["echo", "printf", "test", "[", "true", "false", "pwd", "kill"]);
 
+const withoutFolder = (name: string): string => name.replace(/^\/(?:usr\/)?bin\//, "");
+
+/** By its name or its path: no lookup finds these. */
+export const isShellsOwn = (name: string): boolean => SHELLS.has(withoutFolder(name)) || BUILT_IN.has(withoutFolder(name));
+
 /** How those that start others say that there is no such program. */
 const MISSING: Readonly<Record<string, (name: string, problem: string) => string>> = {
   xargs: (name, problem) => `xargs: ${name}: ${problem}`,
@@ -50,8 +55,8 @@ export class Programs {
   /** @returns the exit code; or what is the matter with the name */
   async start(start: Start): Promise<number | { readonly message: string; readonly code: number }> {
     const [name = "", ...rest] = start.argv;
-    if (SHELLS.has(name.replace(/^\/(?:usr\/)?bin\//, ""))) return this.startShell(start);
-    if (BUILT_IN.has(name.replace(/^\/(?:usr\/)?bin\//, "")))
+    if (SHELLS.has(withoutFolder(name))) return this.startShell(start);
+    if (BUILT_IN.has(withoutFolder(name)))
       return this.startShell({ ...start, argv: ["bash", "-c", '"$0" "$@"', name.split("/").at(-1)!, ...rest] });
     const found = this.lookup.find(name, start.env["PATH"] ?? start.search, start.cwd);
     if (found.kind === "problem" && found.byEnv === true) {
@@ -120,6 +125,8 @@ export class Programs {
       const { path } = error as Partial<NodeJS.ErrnoException>;
       stderr.write(`${argv[0]}: ${path === undefined ? "" : `${files.shown(path)}: `}${error instanceof Error ? fileError(error) : String(error)}\n`);
       return 1;
+    } finally {
+      deserted?.removeEventListener("abort", onDeserted);
     }
   }
 

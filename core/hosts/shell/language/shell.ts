@@ -160,7 +160,7 @@ export class Shell {
 
   /** An error begins with its place, unless somebody has just typed it. @param label where the text comes from */
   complain(message: string, label = ""): void {
-    this.say(2, `${this.typed ? "bash: " : `${this.name}: ${label}line ${this.line}: `}${message}\n`);
+    this.say(2, `${this.typed ? "bash: " : `${this.source.file ?? this.name}: ${label}line ${this.line}: `}${message}\n`);
   }
 
   /** @returns false where nobody reads it */

@@ -24,7 +24,8 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
   shell.begin(node);
   if (shell.trapped === 0) {
     const action = shell.traps.get("DEBUG");
-    if (action !== undefined && action !== "") await trap(run, action);
+    const { status, pipeStatus } = shell;
+    if (action !== undefined && action !== "") await trap(run, action).then(() => Object.assign(shell, { status, pipeStatus }));
   }
   run.substitutions.status = undefined;
   const argv: string[] = [];
@@ -140,7 +141,7 @@ async function callFunction(run: Evaluator, { name, body, source }: ShellFunctio
   if (shell.calls.length >= NESTED_MAX) throw new ShellError(`${name}: maximum function nesting level exceeded (${NESTED_MAX})`, 1, "line");
   const { positional, calls, source: from, at, loops } = shell;
   shell.loops = 0;
-  shell.calls = [...calls, { name, file: shell.name, line: shell.line }];
+  shell.calls = [...calls, { name, file: source.file ?? shell.name, line: shell.line }];
   shell.positional = args;
   shell.source = source;
   shell.variables.push();

@@ -76,7 +76,7 @@ export class Substitutions {
         shell.descriptors.set(1, new OpenFile(undefined, kept));
         shell.traced++;
         if (!shell.shopts.has("inherit_errexit")) shell.options.delete("errexit");
-        if (script?.source !== undefined) shell.source = { text: script.source, line: shell.line };
+        if (script?.source !== undefined) shell.source = { text: script.source, line: shell.line, file: shell.source.file };
       },
       async (child) => {
         const [error] = (script as { errors?: readonly { pos: number }[] } | undefined)?.errors ?? [];

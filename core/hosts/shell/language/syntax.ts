@@ -6,6 +6,8 @@ export interface Source {
   readonly text: string;
   /** of its first line */
   readonly line: number;
+  /** that `source` has read; absent: the script itself */
+  readonly file?: string | undefined;
   /** how errors of its syntax name it: "eval: ", "-c: " */
   readonly label?: string;
   /** aliases have been put in: `alias ls='ls -l'` counts once */

@@ -14,7 +14,7 @@ export async function runText(run: Evaluator, source: Source): Promise<number> {
   if (shell.texts >= NESTED_MAX) throw new ShellError(`maximum eval and source nesting level exceeded (${NESTED_MAX})`, 1, "line");
   const { source: before, at } = shell;
   const text = source.text.endsWith("\n") ? source.text : `${source.text}\n`;
-  shell.source = { ...source, text };
+  shell.source = { file: before.file, ...source, text };
   shell.texts++;
   try {
     const reading = readSource(text.slice(0, -1));

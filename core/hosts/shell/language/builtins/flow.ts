@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { statAt } from "../../../../ground/platform/node/in-the-way.ts";
 import { ExitJump, LoopJump, ReturnJump } from "../jumps.ts";
-import { BUILT_IN, SHELLS } from "../programs.ts";
+import { isShellsOwn, SHELLS } from "../programs.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
 import { wholeQuoted } from "../quote.ts";
 import type { Builtin, BuiltinCall, Builtins } from "./builtin.ts";
@@ -51,7 +51,7 @@ async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> 
   if (words.length > 0) shell.positional = words;
   shell.calls = [...calls, { name: "source", file: name, line: shell.line }];
   try {
-    return await run.runText({ text, line: 1 });
+    return await run.runText({ text, line: 1, file: name });
   } catch (jump) {
     if (!(jump instanceof ReturnJump)) throw jump;
     return jump.status;
@@ -85,7 +85,7 @@ async function exec({ argv, run, shell, fail }: BuiltinCall): Promise<number> {
   if (words[0] === "--") words.shift();
   if (words.length === 0) return 0;
   const name = words[0]!;
-  const found = SHELLS.has(name) || BUILT_IN.has(name) ? undefined : run.lookup.find(name, shell.variables.text("PATH"), shell.cwd);
+  const found = isShellsOwn(name) ? undefined : run.lookup.find(name, shell.variables.text("PATH"), shell.cwd);
   if (found?.kind === "problem") throw new ExitJump(fail(`${name}: ${found.message === "command not found" ? "not found" : found.message}`, found.code));
   throw new ExitJump(await run.call(words, { functions: false, builtins: false }));
 }
@@ -103,6 +103,7 @@ function kindOf(
   if (defined !== undefined) return { kind: "function", text: `${name} is a function\n${defined.text}`, brief: name };
   if (names.has(name)) return { kind: "builtin", text: `${name} is a shell builtin`, brief: name };
   if (SHELLS.has(name)) return { kind: "file", text: `${name} is /usr/bin/${name}`, brief: `/usr/bin/${name}` };
+  if (isShellsOwn(name)) return { kind: "file", text: `${name} is ${name}`, brief: name };
   const found = run.lookup.find(name, shell.variables.text("PATH"), shell.cwd);
   return found.kind === "problem" ? undefined : { kind: "file", text: `${name} is ${found.path}`, brief: found.path };
 }
@@ -184,7 +185,8 @@ export function flow(names: ReadonlySet<string>): Builtins {
     caller: ({ argv, shell, out }) => {
       const call = shell.calls.at(-1 - Number(argv[1] ?? 0));
       if (call === undefined) return 1;
-      out(argv[1] === undefined ? `${call.line} ${call.file}\n` : `${call.line} ${shell.calls.at(-2 - Number(argv[1]))?.name ?? "main"} ${call.file}\n`);
+      const { name, file } = shell.calls.at(-2 - Number(argv[1] ?? 0)) ?? { name: "main", file: shell.name };
+      out(argv[1] === undefined ? `${call.line} ${file}\n` : `${call.line} ${name} ${file}\n`);
       return 0;
     },
   };
