@@ -12,7 +12,8 @@ download() {
 
   local place="https://dl.k8s.io/release/$(curl -Ls https://dl.k8s.io/release/stable.txt)/bin/linux/$ARCH"
   for program; do
-    curl -sLO $place/$program
+    echo $place/$program > list
+    wget -q -i list
     echo "$(curl -sL $place/$program.sha256)  $program" | sha256sum --check --quiet
     install $program /usr/local/bin/
   done

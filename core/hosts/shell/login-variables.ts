@@ -1,15 +1,13 @@
 /** /etc/environment, which every login gets. It is no script: nothing in it is expanded. */
-import { unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
-import { asUser, ROOT } from "../../ground/platform/rights/user.ts";
-import { linesIn } from "./kernel/settings.ts";
+import { settingLines } from "../files/setting-lines.ts";
 import type { HostFiles } from "./world.ts";
 
+/** But for PATH, which the profile of a Debian sets anew. */
 export function loginVariables(files: HostFiles): Record<string, string> {
-  const lines = asUser(ROOT, () => unlessInTheWay(() => linesIn(files, "/etc/environment"))) ?? [];
   return Object.fromEntries(
-    lines.flatMap((line) => {
-      const [, name, , value = ""] = /^\s*(?:export\s+)?([A-Za-z_]\w*)=(["']?)(.*?)\2\s*$/.exec(line) ?? [];
-      return name === undefined ? [] : [[name, value]];
+    settingLines(files, "/etc/environment").flatMap((line) => {
+      const [, name, , value = ""] = /^(?:export\s+)?([A-Za-z_]\w*)=(["']?)(.*?)\2$/.exec(line) ?? [];
+      return name === undefined || name === "PATH" ? [] : [[name, value]];
     }),
   );
 }

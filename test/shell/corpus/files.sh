@@ -213,3 +213,6 @@ printf abc | dd bs=8 conv=sync status=none | wc -c
 dd if=kept of=missing conv=nocreat; truncate -s 1m large; stat -c %s large
 ### cmp -s says nothing of a missing file either
 touch a; cmp -s a missing; echo $?
+### columns of ls are as wide as their longest names
+mkdir d; cd d; touch a bb ccc etcd-snapshot-2026-12-29.db member.log wal x y kube-apiserver.yaml z
+for width in 10 30 47 48 60 80 200; do ls -C -w $width | expand; ls -x -w $width | expand; done

@@ -58,6 +58,31 @@ describe("users, packages and limits", () => {
   });
 });
 
+describe("ssh", () => {
+  it("takes options behind the host, leaves a loop its input with -n, and knows the names of ~/.ssh/config", async () => {
+    const ran = await runLines(
+      world,
+      "ssh root@m2 -o BatchMode=yes -t echo -n a; ssh m2 -q -- echo b",
+      "printf 'm2\\nm3\\n' | while read -r host; do ssh -n $host 'cat; hostname'; done",
+      "mkdir -p .ssh; printf 'Host *\\n  User root\\nHost db-? other\\n  HostName=m3\\n' > .ssh/config",
+      "ssh db-1 hostname; ssh m2 hostname; echo x > sent; scp sent other:~; scp sent m1:; ssh m3 cat sent; cat sent; rm .ssh/config",
+    );
+    expect([ran.out, ran.err]).toEqual(["ab\nm2\nm3\nm3\nm2\nx\nx\n", ""]);
+  });
+});
+
+describe("/etc/environment", () => {
+  it("gives a login its variables as they stand, and keeps nobody out", async () => {
+    const ran = await runLines(
+      world,
+      `ssh m2 'mkdir -p /etc; cat > /etc/environment' <<'END'\n# a note\nA="$B c"\nPATH=$PATH:/opt\nEND`,
+      "ssh m2 'printenv A; truncate -s 3G /etc/environment'",
+      "ssh m2 'rm /etc/environment; ln -s environment /etc/environment'; ssh m2 'rm /etc/environment; echo in'",
+    );
+    expect([ran.out, ran.err]).toEqual(["$B c\nin\n", ""]);
+  });
+});
+
 describe("rsync", () => {
   it("brings what differs to another host, and takes away what is gone there", async () => {
     const ran = await runLines(

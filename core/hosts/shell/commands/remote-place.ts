@@ -1,5 +1,8 @@
 /** `m2:/root/a.db`: a file on a host of the lab, as scp and rsync name them. */
 import { hostCalled } from "../host-called.ts";
+import { currentUser } from "../../../ground/platform/rights/user.ts";
+import { settingLines } from "../../files/setting-lines.ts";
+import { matches } from "../language/patterns.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
 import type { ShellControl } from "./command.ts";
@@ -17,6 +20,17 @@ export function isFolder(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
+/** As ssh finds it: the first `HostName` of ~/.ssh/config whose `Host` fits counts in the name's place. */
+export function sshHost(shell: ShellControl, name: string): ShellHost | undefined {
+  let fits = true;
+  for (const line of settingLines(shell.host.files, `${currentUser().home}/.ssh/config`)) {
+    const [word = "", ...values] = line.split(/[\s=]+/);
+    if (/^(host|match)$/i.test(word)) fits = /^host$/i.test(word) && values.some((pattern) => matches(name, pattern, false));
+    else if (fits && /^hostname$/i.test(word)) return hostCalled(shell, (values[0] ?? "").replaceAll("%h", name));
+  }
+  return hostCalled(shell, name);
+}
+
 /** What ssh says of a host that is switched off. */
 export function noRoute(host: ShellHost, port = "22"): string {
   return `connect to host ${host.name} port ${port}: No route to host`;
@@ -26,7 +40,7 @@ export function noRoute(host: ShellHost, port = "22"): string {
 export function locate(word: string, io: ProgramIo, shell: ShellControl): Place | string {
   const match = /^(?:scp:\/\/)?(?:[^@/:]+@)?([^/:@]+):(.*)$/s.exec(word);
   if (match === null) return { host: shell.host, path: word, real: shell.host.files.real(word, io.cwd), remote: false };
-  const host = hostCalled(shell, match[1]!);
+  const host = sshHost(shell, match[1]!);
   if (host === undefined) return `ssh: Could not resolve hostname ${match[1]!}: Name or service not known`;
   if (host.off === true) return `ssh: ${noRoute(host)}`;
   const path = match[2] === "" ? "." : match[2]!.replace(/^~(?=\/|$)/, "/root");

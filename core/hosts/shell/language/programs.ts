@@ -56,8 +56,7 @@ export class Programs {
   async start(start: Start): Promise<number | { readonly message: string; readonly code: number }> {
     const [name = "", ...rest] = start.argv;
     if (SHELLS.has(withoutFolder(name))) return this.startShell(start);
-    if (BUILT_IN.has(withoutFolder(name)))
-      return this.startShell({ ...start, argv: ["bash", "-c", '"$0" "$@"', name.split("/").at(-1)!, ...rest] });
+    if (BUILT_IN.has(withoutFolder(name))) return this.startShell({ ...start, argv: ["bash", "-c", '"$0" "$@"', name.split("/").at(-1)!, ...rest] });
     const found = this.lookup.find(name, start.env["PATH"] ?? start.search, start.cwd);
     if (found.kind === "problem" && found.byEnv === true) {
       start.descriptors.get(2)?.output?.write(Buffer.from(`${found.message}\n`));

@@ -1,5 +1,5 @@
 /** wget says the same to curl. */
-import { mkdirSync } from "../../../../ground/platform/rights/fs.ts";
+import { mkdirSync, readFileSync } from "../../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../../programs/text/getopt.ts";
 import type { ShellCommand } from "../command.ts";
 
@@ -16,7 +16,7 @@ const PASSED: Readonly<Record<string, string>> = {
   "method:": "--request",
   spider: "--head",
 };
-const OWN = "output-document,O: directory-prefix,P: quiet,q server-response,S post-file,body-file:";
+const OWN = "input-file,i: output-document,O: directory-prefix,P: quiet,q server-response,S post-file,body-file:";
 const WITHOUT_EFFECT = "tries,t: show-progress progress: https-only timestamping,N continue,c no-proxy no-verbose n:";
 
 const [FILE_ERROR, NETWORK_ERROR, TLS_ERROR, SERVER_ERROR] = [3, 4, 5, 8];
@@ -27,7 +27,9 @@ export const lastName = (address: string): string => address.split(/[?#]/)[0]!.s
 export function wgetBy(curl: ShellCommand): ShellCommand {
   return async (io, shell) => {
     const options = new Arguments(io.argv, [...Object.keys(PASSED), OWN, WITHOUT_EFFECT].join(" "));
-    if (options.problem !== undefined || options.words.length === 0) {
+    const list = options.value("input-file");
+    const urls = [...options.words, ...(list === undefined ? [] : readFileSync(io.path(list), "utf8").split(/\s+/).filter(Boolean))];
+    if (options.problem !== undefined || urls.length === 0) {
       io.stderr.write(`wget: ${options.problem ?? "missing URL"}\nUsage: wget [OPTION]... [URL]...\n`);
       return options.problem === undefined ? 1 : 2;
     }
@@ -37,7 +39,7 @@ export function wgetBy(curl: ShellCommand): ShellCommand {
       const flag = Object.entries(PASSED).find(([spec]) => spec.split(/[,:]/)[0] === name)?.[1];
       return flag === undefined ? [] : [flag, ...(value === undefined ? [] : [value])];
     });
-    for (const url of options.words) {
+    for (const url of urls) {
       const own = `${options.value("directory-prefix") ?? "."}/${lastName(url) || "index.html"}`;
       const name = options.has("spider") ? "/dev/null" : (options.value("output-document") ?? own);
       if (name === own) mkdirSync(io.path(options.value("directory-prefix") ?? "."), { recursive: true });

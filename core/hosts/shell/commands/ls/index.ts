@@ -38,20 +38,27 @@ function labelOf(call: Tool, entry: Entry): Label {
   return { plain: start + name + end, shown: start + (isColoured ? `\x1b[${colour}m${name}\x1b[0m` : name) + end };
 }
 
-/** Down the columns first, as many of them as fit. */
-function inColumns(labels: readonly Label[], columns: number): string {
-  const width = Math.max(...labels.map(({ plain }) => textWidth(plain))) + 2;
-  const perRow = Math.max(1, Math.floor((columns + 2) / width));
-  const rows = Math.ceil(labels.length / perRow);
-  let text = "";
-  for (let row = 0; row < rows; row++) {
-    for (let at = row; at < labels.length; at += rows) {
-      const { plain, shown } = labels[at]!;
-      text += shown + (at + rows < labels.length ? " ".repeat(width - textWidth(plain)) : "");
+const GAP = 2;
+
+/** As many columns as fit, each as wide as its longest name. @param across row by row, and not down the columns first */
+function inColumns(labels: readonly Label[], columns: number, across: boolean): string {
+  const sizes = labels.map(({ plain }) => textWidth(plain));
+  for (let count = Math.max(1, Math.min(labels.length, Math.ceil(columns / (1 + GAP)))); ; count--) {
+    const height = Math.ceil(labels.length / count);
+    const placeOf = (at: number): [row: number, column: number] => (across ? [Math.floor(at / count), at % count] : [at % height, Math.floor(at / height)]);
+    const widths = Array.from({ length: count }, () => 1 + GAP);
+    for (const [at, size] of sizes.entries()) {
+      const [, column] = placeOf(at);
+      widths[column] = Math.max(widths[column]!, size + (column === count - 1 ? 0 : GAP));
     }
-    text += "\n";
+    if (count > 1 && widths.reduce((sum, width) => sum + width) >= columns) continue;
+    const rows = Array.from({ length: height }, () => ({ text: "", gap: 0 }));
+    for (const [at, { shown }] of labels.entries()) {
+      const [row, column] = placeOf(at);
+      rows[row] = { text: rows[row]!.text + " ".repeat(rows[row]!.gap) + shown, gap: widths[column]! - sizes[at]! };
+    }
+    return rows.map(({ text }) => `${text}\n`).join("");
   }
-  return text;
 }
 
 function show(call: Tool, entries: readonly Entry[]): void {
@@ -62,7 +69,7 @@ function show(call: Tool, entries: readonly Entry[]): void {
   if (call.has("l")) stdout.write(longList(call, entries, shown));
   else if (call.has("m")) stdout.write(`${shown.join(", ")}\n`);
   else if (call.has("C") || call.has("x") || (stdout.isTerminal && !call.has("1")))
-    stdout.write(inColumns(labels, Number(call.value("w") ?? stdout.columns ?? 80)));
+    stdout.write(inColumns(labels, Number(call.value("w") ?? stdout.columns ?? 80) || Infinity, call.has("x")));
   else stdout.write(shown.map((name) => `${name}${call.has("zero") ? "\0" : "\n"}`).join(""));
 }
 

@@ -1,0 +1,18 @@
+/** Files that a host reads unasked, at a start or a login. Whatever lies in the place of one, the host is to come up and let people in. */
+import { readFileSync, statSync } from "node:fs";
+import type { HostFiles } from "../shell/world.ts";
+
+const BYTES_MAX = 64 * 1024;
+
+/** @returns its lines without comments and outer blanks; none where it is no small file */
+export function settingLines(files: HostFiles, name: string): string[] {
+  try {
+    const path = files.real(name);
+    const stats = statSync(path, { throwIfNoEntry: false });
+    const lines = stats?.isFile() === true && stats.size <= BYTES_MAX ? readFileSync(path, "utf8").split("\n") : [];
+    return lines.map((line) => line.trim()).filter((line) => /^[^#]/.test(line));
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+    return [];
+  }
+}
