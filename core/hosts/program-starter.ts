@@ -126,8 +126,10 @@ export class ProgramStarter {
     tree: FileTree = this.host.files,
   ): RunningService {
     const name = command[0]!.split("/").at(-1)!;
-    // no packet goes to a pretended pod
-    if (name === "kube-proxy") return this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
+    if (name === "kube-proxy") {
+      onOutput(Buffer.from("lab: kube-proxy does nothing here, since no packet goes to a pretended pod\n"), "err");
+      return this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
+    }
     const { hostname: host, addressBook: book } = this.host;
     const version = environment[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
     const part = { name: name as ElectedName, args: command.slice(1), version, host, tree, cwd, book, clock: this.options.clock };

@@ -30,10 +30,11 @@ function refused(io: ProgramIo, why: string): number {
   return 1;
 }
 
-function part(name: string): ShellCommand {
+function part(name: string, help: string): ShellCommand {
   return async (io, { host }) => {
-    if (io.argv[0] !== "--version") return host.runPart?.(name, io) ?? refused(io, `${name} cannot be started in a container`);
-    io.stdout.write(`Kubernetes ${KUBERNETES_VERSION}\n`);
+    if (io.argv.includes("--help") || io.argv.includes("-h")) io.stdout.write(`${help}\n\nUsage:\n  ${name} [flags]\n`);
+    else if (io.argv[0] === "--version") io.stdout.write(`Kubernetes ${KUBERNETES_VERSION}\n`);
+    else return host.runPart?.(name, io) ?? refused(io, `${name} cannot be started in a container`);
     return 0;
   };
 }
@@ -59,7 +60,7 @@ export const commands: Commands = {
   kubelet,
   haproxy,
   containerd,
-  "kube-scheduler": part("kube-scheduler"),
-  "kube-controller-manager": part("kube-controller-manager"),
-  "kube-proxy": part("kube-proxy"),
+  "kube-scheduler": part("kube-scheduler", "The lab's scheduler. It takes the flags of Kubernetes' own, and needs --kubeconfig or --config."),
+  "kube-controller-manager": part("kube-controller-manager", "The lab's controllers. They take the flags of Kubernetes' own, and need --kubeconfig."),
+  "kube-proxy": part("kube-proxy", "It runs and does nothing, whatever its flags: the lab's pods are pretended."),
 };
