@@ -1,7 +1,7 @@
 /** `m2:/root/a.db`: a file on a host of the lab, as scp and rsync name them. */
 import { hostCalled } from "../host-called.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
-import { settingLines } from "../../files/setting-lines.ts";
+import { settingLines } from "../setting-lines.ts";
 import { matches } from "../language/patterns.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";

@@ -1,6 +1,6 @@
 /** Files that a host reads unasked, at a start or a login. Whatever lies in the place of one, the host is to come up and let people in. */
 import { readFileSync, statSync } from "node:fs";
-import type { HostFiles } from "../shell/world.ts";
+import type { HostFiles } from "./world.ts";
 
 const BYTES_MAX = 64 * 1024;
 
