@@ -12,7 +12,7 @@ it.each([
   ["f() {\n  # says it\n\n  echo said\n}\nf", "said\n", 0],
   ["trap 'echo cleaned up' EXIT\nset -u\necho $BACKUP_DIR\necho on", "cleaned up\n", 1],
   [": ${ENDPOINTS:?}\necho on", "", 1],
-  ["echo first\nif true; do\necho on\nfi", "first\n", 2],
+  ["set -e\necho first\nif true; do\necho on\nfi", "first\n", 2],
   ["(exit 2)\necho on", "on\n", 0],
   ["shopt -s lastpipe\necho a | read -r word\necho $word", "a\n", 0],
   ["alias say='echo said'\neval say", "said\n", 0],
@@ -21,4 +21,11 @@ it.each([
   onTestFinished(() => world.remove());
   const status = await runScript(script, { world, host: world.host("m1")!, terminal }, new AbortController().signal);
   expect([terminal.stdout.toString(), status]).toEqual([out, code]);
+});
+
+it("quorum-lab sh goes on behind prose that is no shell, as in a page that was copied whole", async () => {
+  const [world, terminal] = [smallWorld(), new CapturingTerminal()];
+  onTestFinished(() => world.remove());
+  const status = await runScript("78 lines (38 loc)\necho on", { world, host: world.host("m1")!, terminal }, new AbortController().signal);
+  expect([terminal.stdout.toString(), terminal.stderr.toString(), status]).toEqual(["on\n", "bash: syntax error near unexpected token `('\n", 0]);
 });
