@@ -1,4 +1,4 @@
-/** Kubernetes' own kube-apiserver and ours beside each other, each with a prefix of its own on one member of ours. */
+/** Kubernetes' own kube-apiserver and ours beside each other, each with a prefix of its own on members of ours: one for most resources, and one for some. */
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import type { IncomingMessage } from "node:http";
@@ -6,6 +6,7 @@ import { Agent, request } from "node:https";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
+import { Client, connect } from "../../core/etcd/client/index.ts";
 import { newPrivateKey } from "../../core/ground/tls/authority.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import type { Question } from "./questions/question.ts";
@@ -17,22 +18,34 @@ export interface Answer {
   readonly body: unknown;
 }
 
+/** For --etcd-servers-overrides: a resource, a whole group, and three that the flag does not move. */
+const OVERRIDDEN = [
+  "/events",
+  "batch/*",
+  "apiextensions.k8s.io/customresourcedefinitions",
+  "apiregistration.k8s.io/apiservices",
+  "stable.example.com/crontabs",
+];
+
 export class BothApiServers {
   private readonly servers = new Servers();
   private ports: readonly [own: number, ours: number] = [0, 0];
+  private aside = "";
   private agent: Agent | undefined;
 
   constructor(private readonly kubernetesOwn: string) {}
 
   async start(): Promise<void> {
     const { servers } = this;
-    const [etcd, peer, own, ours] = (await freePorts(4)) as [number, number, number, number];
+    const [etcd, peer, otherEtcd, otherPeer, own, ours] = (await freePorts(6)) as [number, number, number, number, number, number];
     this.ports = [own, ours];
     this.agent = new Agent({ keepAlive: true, ca: servers.ca, ...servers.issue("kubernetes-admin", ["system:masters"], [], "client") });
     writeFileSync(join(servers.folder, "sa.key"), newPrivateKey().pem);
     const url = servers.member(etcd, peer);
+    this.aside = servers.member(otherEtcd, otherPeer);
     const flags = (name: string, port: number): string[] => [
       ...["--etcd-servers", url, "--etcd-prefix", `/${name}`, ...servers.secure(port)],
+      `--etcd-servers-overrides=${OVERRIDDEN.map((resource) => `${resource}#${this.aside};${this.aside}`).join(",")}`,
       ...[
         "--service-account-issuer",
         "https://kubernetes.default.svc",
@@ -61,6 +74,15 @@ export class BothApiServers {
 
   both(question: Question): Promise<[own: Answer, ours: Answer]> {
     return Promise.all([this.ask(this.ports[0], question), this.ask(this.ports[1], question)]);
+  }
+
+  /** The resources of which each has objects in the second member. */
+  async keptAside(): Promise<[own: string[], ours: string[]]> {
+    const channel = connect(this.aside);
+    const { kvs } = await new Client(channel).range({ key: Buffer.from("/"), rangeEnd: Buffer.from("0"), keysOnly: true }).finally(() => channel.close());
+    const paths = kvs.map(({ key }) => key.toString().split("/"));
+    const of = (prefix: string): string[] => [...new Set(paths.filter((path) => path[1] === prefix).map((path) => path[2]!))];
+    return [of("own"), of("ours")];
   }
 
   /** As they come, to a program that calls itself so. */

@@ -149,6 +149,15 @@ describe.skipIf(program === undefined)(
       },
     );
 
+    it("--etcd-servers-overrides moves the same resources, and its etcd is told of alike", async () => {
+      const moved = ["cronjobs", "events", "jobs"];
+      expect(await servers.keptAside()).toEqual([moved, moved]);
+      const names = (await servers.both({ method: "GET", path: "/api/v1/componentstatuses" })).map(({ body }) =>
+        (body as { items: Manifest[] }).items.map(({ metadata }) => metadata.name).sort(),
+      );
+      expect(names[1]).toEqual(names[0]);
+    });
+
     it("watches begin alike", async () => {
       expect(await differences(WATCHES)).toEqual([]);
     });

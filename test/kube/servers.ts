@@ -64,7 +64,7 @@ export class Servers {
     const peerUrl = `http://127.0.0.1:${peerPort}`;
     this.run(ownProgram("etcd"), [
       "--data-dir",
-      "data",
+      `data-${port}`,
       "--listen-client-urls",
       url,
       "--advertise-client-urls",

@@ -52,15 +52,10 @@ function bound(host: string, book: HostAddressBook, isOurs: boolean): string {
 }
 
 function dialled(urls: string, book: AddressBook): string {
-  return urls
-    .split(",")
-    .map((url) => {
-      const [, scheme = "", host = "", port = ""] = /^(https?:\/\/)([^:/]+):(\d+)\/?$/.exec(url) ?? [];
-      if (host === "") return url;
-      const real = book.resolve({ host, port: Number(port) });
-      return `${scheme}${real.host}:${real.port}`;
-    })
-    .join(",");
+  return urls.replace(/(https?:\/\/)([^:/,;]+):(\d+)\/?(?=[,;]|$)/g, (_, scheme: string, host: string, port: string) => {
+    const real = book.resolve({ host, port: Number(port) });
+    return `${scheme}${real.host}:${real.port}`;
+  });
 }
 
 /**
@@ -77,7 +72,7 @@ export function realApiserverArgs(args: readonly string[], tree: HostFiles, cwd:
     const match = /^--([a-z0-9-]+)(?:=(.*))?$/s.exec(word);
     const name = match?.[1] ?? "";
     said.add(name);
-    const servers = name === "etcd-servers" && !isOurs;
+    const servers = (name === "etcd-servers" || name === "etcd-servers-overrides") && !isOurs;
     if (!PATH_FLAGS.has(name) && name !== "bind-address" && !servers) {
       real.push(word);
       continue;

@@ -22,7 +22,7 @@ beforeEach(async () => {
   let uid = 0;
   let draw = 0;
   api = new Api({
-    store,
+    storeFor: () => store,
     root: "/registry",
     kinds: plainKinds,
     transformerFor: noEncryption,

@@ -1,6 +1,6 @@
 /**
  * All resources of one API server: the built-in ones and those of CustomResourceDefinitions, each with its reads and writes over
- * one store. HTTP and the controllers both come in here.
+ * its store. HTTP and the controllers both come in here.
  */
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
@@ -23,7 +23,8 @@ import { type Surroundings, Writes } from "./writes.ts";
 import type { ObjectName } from "../../ground/probe/apiserver-channel.ts";
 
 export interface ApiOptions {
-  readonly store: KeyValueStore;
+  /** the same for all, unless --etcd-servers-overrides says otherwise */
+  readonly storeFor: (type: ServedType) => KeyValueStore;
   /** --etcd-prefix */
   readonly root: string;
   readonly kinds: Kinds;
@@ -166,7 +167,7 @@ export class Api {
     const { options } = this;
     const brief = isEvent(type);
     const store = new ResourceStore({
-      store: options.store,
+      store: options.storeFor(type),
       type,
       root: options.root,
       kinds: options.kinds,

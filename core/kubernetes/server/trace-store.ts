@@ -7,10 +7,25 @@ import type { Trace } from "./trace.ts";
 
 type Found = Pick<EtcdOperation, "revision" | "found" | "keys"> & { readonly conflict?: boolean };
 
+export type StoreTrace = Pick<Trace, "sight" | "on" | "current" | "now" | "add">;
+
+/** For another etcd than the main one: its calls are noted, but its revisions are a count of their own and tell nothing of the main one. */
+export function aside(trace: Trace): StoreTrace {
+  return {
+    sight: { ...trace.sight },
+    on: false,
+    get current() {
+      return trace.current;
+    },
+    now: () => trace.now(),
+    add: () => undefined,
+  };
+}
+
 export class TraceStore implements KeyValueStore {
   constructor(
     private readonly inner: KeyValueStore,
-    private readonly trace: Trace,
+    private readonly trace: StoreTrace,
   ) {}
 
   get(key: string): Promise<{ readonly found: KeyValue | undefined; readonly revision: number }> {
@@ -60,11 +75,11 @@ export class TraceStore implements KeyValueStore {
 }
 
 /** The client's grants of leases with the same eye on them: most objects that live for a while share a lease, and ask for none. */
-export function tracedGrants(client: Pick<Client, "leaseGrant">, trace: Trace): Pick<Client, "leaseGrant"> {
+export function tracedGrants(client: Pick<Client, "leaseGrant">, trace: StoreTrace): Pick<Client, "leaseGrant"> {
   return { leaseGrant: (request, options) => note(trace, "lease", "", 0, client.leaseGrant(request, options), () => ({ revision: 0, found: 0, keys: 0 })) };
 }
 
-async function note<T>(trace: Trace, op: EtcdOperation["op"], key: string, asked: number, call: Promise<T>, read: (answer: T) => Found): Promise<T> {
+async function note<T>(trace: StoreTrace, op: EtcdOperation["op"], key: string, asked: number, call: Promise<T>, read: (answer: T) => Found): Promise<T> {
   const at = trace.now();
   // the request that makes the call, also when its answer comes after somebody stopped looking
   const act = trace.current;
@@ -90,7 +105,7 @@ async function note<T>(trace: Trace, op: EtcdOperation["op"], key: string, asked
 }
 
 /** @param asked when the call began: an answer that a newer one has overtaken does not tell that the store went back */
-function answered({ sight }: Trace, revision: number, at: number, asked = at): void {
+function answered({ sight }: StoreTrace, revision: number, at: number, asked = at): void {
   if (revision === 0 || (revision < sight.revision && asked <= sight.answeredAt)) return;
   if (revision < sight.revision) sight.forgotten = sight.highest;
   sight.answeredAt = at;

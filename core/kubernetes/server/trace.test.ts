@@ -56,8 +56,9 @@ beforeEach(async () => {
   trace = new Trace(clock, { send: (batch) => void sent.push(batch), busy: () => busy });
   store = new MemoryStore();
   let uid = 0;
+  const traced = new TraceStore(store, trace);
   api = new Api({
-    store: new TraceStore(store, trace),
+    storeFor: () => traced,
     root: "/registry",
     kinds: plainKinds,
     transformerFor: noEncryption,

@@ -22,7 +22,7 @@ const ADDRESSED_FILES = [
 
 /** Lines with URLs of this host: flags and settings of etcd and kube-apiserver, annotations of kubeadm, a kubeconfig's server. */
 const URL_LINE =
-  /(^|--|\s|\/)(listen-client-urls|advertise-client-urls|listen-peer-urls|listen-metrics-urls|etcd-servers|etcd\.advertise-client-urls|server)[:=\s]/;
+  /(^|--|\s|\/)(listen-client-urls|advertise-client-urls|listen-peer-urls|listen-metrics-urls|etcd-servers|etcd-servers-overrides|etcd\.advertise-client-urls|server)[:=\s]/;
 /** Lines with the host's bare address, and with its API server's port. */
 const ADDRESS_LINE = /(--advertise-address[=\s]|advertise-address\.endpoint:|^\s*host:\s)/;
 const PORT_LINE = /(--secure-port[=\s]|^\s*port:\s)/;

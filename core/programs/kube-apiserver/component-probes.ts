@@ -29,16 +29,17 @@ function page(port: number, book: AddressBook): Promise<ComponentHealth> {
   });
 }
 
-export function components({ controllers, etcd }: Pick<Settings, "controllers" | "etcd">, store: Pick<KeyValueStore, "get">, book: AddressBook): Components {
+export function components(
+  { controllers, etcd }: Pick<Settings, "controllers" | "etcd">,
+  stores: readonly Pick<KeyValueStore, "get">[],
+  book: AddressBook,
+): Components {
   // the lab's own live in this process, and answer as long as it does
   const own = (port: number) => (): Promise<ComponentHealth> => (controllers ? Promise.resolve(FINE) : page(port, book));
-  return {
-    "controller-manager": own(10257),
-    scheduler: own(10259),
-    "etcd-0": async () => {
-      // a new one each time: nothing that was answered before counts
-      const failure = await new EtcdHealth(store, `${etcd.root}/health`, nodeClock, TIMEOUT_MS).failure();
-      return failure === "" ? FINE : { status: "False", error: failure };
-    },
+  const read = (store: Pick<KeyValueStore, "get">) => async (): Promise<ComponentHealth> => {
+    // a new one each time: nothing that was answered before counts
+    const failure = await new EtcdHealth(store, `${etcd.root}/health`, nodeClock, TIMEOUT_MS).failure();
+    return failure === "" ? FINE : { status: "False", error: failure };
   };
+  return { "controller-manager": own(10257), scheduler: own(10259), ...Object.fromEntries(stores.map((store, index) => [`etcd-${index}`, read(store)])) };
 }

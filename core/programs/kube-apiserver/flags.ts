@@ -36,6 +36,10 @@ function idle(kind: Kind, names: string): Readonly<Record<string, Flag>> {
 
 const FLAGS = {
   "etcd-servers": flag("text", "", "List of etcd servers to connect with (scheme://ip:port), comma separated."),
+  "etcd-servers-overrides": list(
+    "",
+    "Resources that are kept in another etcd, comma separated. Each is group/resource#servers, where servers are URLs, semicolon separated.",
+  ),
   "etcd-cafile": flag("text", "", "SSL Certificate Authority file used to secure etcd communication."),
   "etcd-certfile": flag("text", "", "SSL certification file used to secure etcd communication."),
   "etcd-keyfile": flag("text", "", "SSL key file used to secure etcd communication."),
@@ -171,10 +175,6 @@ export type FlagValues = Readonly<Record<FlagName, string>> & {
   readonly unheeded: readonly string[];
 };
 
-const REFUSED: Readonly<Record<string, string>> = {
-  "etcd-servers-overrides": "this API server keeps all resources in one etcd: --etcd-servers-overrides is not served",
-};
-
 function isFlag(name: string): name is FlagName {
   return Object.hasOwn(FLAGS, name);
 }
@@ -194,8 +194,6 @@ export function parseFlags(argv: readonly string[]): FlagValues {
     }
     const [, name = "", value] = /^--([^=]+)(?:=([\s\S]*))?$/.exec(word) ?? [];
     if (name === "") throw new FlagError(`unknown shorthand flag: '${word[1] ?? ""}' in ${word}`);
-    const refused = Object.hasOwn(REFUSED, name) ? REFUSED[name] : undefined;
-    if (refused !== undefined) throw new FlagError(refused);
     const known = Object.hasOwn(ALL, name) ? ALL[name] : undefined;
     if (known === undefined) throw new FlagError(`unknown flag: --${name}`);
     const { kind, list: isList } = known;

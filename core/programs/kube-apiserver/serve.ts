@@ -2,19 +2,16 @@
 import { randomUUID } from "node:crypto";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import { Client, connectPatiently, Watches } from "../../etcd/client/index.ts";
 import { NODE_RULES } from "../../kubernetes/controllers/bootstrap-policy.ts";
 import { Controllers } from "../../kubernetes/controllers/index.ts";
 import { Api } from "../../kubernetes/server/api.ts";
 import { Audit } from "../../kubernetes/server/audit.ts";
 import { Authentication } from "../../kubernetes/server/authentication.ts";
-import { Compactor } from "../../kubernetes/server/compactor.ts";
 import { VERSION } from "../../kubernetes/server/discovery.ts";
-import { EtcdStore } from "../../kubernetes/server/etcd-store.ts";
-import { EventLeases } from "../../kubernetes/server/event-leases.ts";
 import { Handler } from "../../kubernetes/server/handler.ts";
 import { EtcdHealth } from "../../kubernetes/server/health.ts";
 import { alwaysAllow, type Authorize, rbac, type RoleSource, rulesFor } from "../../kubernetes/server/identity.ts";
+import type { KeyValueStore } from "../../kubernetes/server/key-value-store.ts";
 import { KubeletDoor } from "../../kubernetes/server/kubelet-door.ts";
 import { EVERYTHING } from "../../kubernetes/server/list-options.ts";
 import { MasterLeases } from "../../kubernetes/server/master-leases.ts";
@@ -22,14 +19,15 @@ import { nodeAuthorizer } from "../../kubernetes/server/node-authorizer.ts";
 import { RequestMeters } from "../../kubernetes/server/request-meters.ts";
 import { type Find, ServiceAccountTokens } from "../../kubernetes/server/service-account-tokens.ts";
 import { Trace } from "../../kubernetes/server/trace.ts";
-import { TraceStore, tracedGrants } from "../../kubernetes/server/trace-store.ts";
+import { aside } from "../../kubernetes/server/trace-store.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import type { ApiserverWord } from "../../ground/probe/apiserver-channel.ts";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
 import { parentChannel } from "../parent-channel.ts";
 import type { ProgramIo } from "../program.ts";
 import { auditWriter } from "./audit-writer.ts";
 import { components } from "./component-probes.ts";
+import { linkEtcd } from "./etcd-link.ts";
+import { serversOf } from "./etcd-overrides.ts";
 import { kinds } from "./kinds.ts";
 import type { Log } from "./log.ts";
 import { followServingFiles } from "./serving-files.ts";
@@ -37,8 +35,6 @@ import { fingerprints, type Settings } from "./settings.ts";
 import { webhookCaller } from "./admission.ts";
 import { reachEtcd } from "./reach-etcd.ts";
 
-/** A client certificate is asked for by TLS's second handshake message: who has none comes in as anonymous or by token. */
-const KEEP_ALIVE_MS = 30_000;
 /** How long the last words to etcd, and requests that are being answered, may hold up the end. */
 const FAREWELL_MS = 3000;
 /** how long kube-apiserver keeps an idle connection (staging/src/k8s.io/apiserver/pkg/server/secure_serving.go) */
@@ -50,27 +46,18 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   const clock = nodeClock;
   const draw = Math.random;
   const startedAt = clock.now();
-  const { tls } = settings.etcd;
-  const channel = connectPatiently(settings.etcd.servers, {
-    addressBook: io.addressBook,
-    dialTimeoutMs: 20_000,
-    keepaliveTimeMs: KEEP_ALIVE_MS,
-    keepaliveTimeoutMs: 10_000,
-    leavesOnGoaway: true,
-    ...(tls === undefined ? {} : { tls: new TlsDialer(tls, ["h2"]) }),
-  });
-  const client = new Client(channel);
-  const watches = new Watches(channel);
   const gone = new AbortController();
   const link = parentChannel<ApiserverWord>(() => gone.abort());
   link?.listen();
   const trace = new Trace(clock, link);
-  const store = new TraceStore(
-    new EtcdStore(client, watches, new EventLeases(tracedGrants(client, trace), clock, { seconds: settings.etcd.leaseReuseS, objects: 1000 })),
-    trace,
+  const main = linkEtcd(settings.etcd.servers, settings.etcd, io.addressBook, trace, log);
+  const others = new Map(
+    [...settings.etcd.overrides.values()].map((servers) => [servers, linkEtcd(servers, settings.etcd, io.addressBook, aside(trace), log)]),
   );
+  const etcds = [main, ...others.values()];
+  const { store } = main;
   const api = new Api({
-    store,
+    storeFor: (type) => (others.get(serversOf(settings.etcd.overrides, type) ?? []) ?? main).store,
     root: settings.etcd.root,
     kinds,
     transformerFor: settings.encryption,
@@ -86,7 +73,6 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     plugins: settings.plugins,
     post: webhookCaller(io.addressBook),
   });
-  const compactor = new Compactor(client, clock, settings.etcd.compactionMs, log);
   const find = finder(api);
   const accounts = settings.accounts === undefined ? undefined : new ServiceAccountTokens(settings.accounts, clock, randomUUID, find);
   const authentication = new Authentication({
@@ -118,7 +104,11 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     metrics: () =>
       meters.text(new Map(trace.caches().map(({ group, resource, objects }) => [group === "" ? resource : `${resource}.${group}`, objects])), startedAt),
     health: healthChecks(settings, store, state, (text) => log(text, "W")),
-    components: components(settings, store, io.addressBook),
+    components: components(
+      settings,
+      etcds.map((etcd) => etcd.store),
+      io.addressBook,
+    ),
     address: () => `${settings.advertise}:${state.port}`,
     clock,
     draw,
@@ -129,6 +119,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   });
   const cas = [settings.clientCa, settings.frontProxyCa].filter((one) => one !== undefined);
   const secure = { ...settings.serving, ...(cas.length === 0 ? {} : { ca: cas }), minVersion: "TLSv1.2" as const };
+  // a client certificate is only asked for: who has none comes in as anonymous or by token
   const server = createServer({ ...secure, requestCert: cas.length > 0, rejectUnauthorized: false, keepAliveTimeout: IDLE_MS });
   server.on("request", (request, response) => void handler.handle(request, response));
   server.on("upgrade", (request, socket: Socket, head: Buffer) => void handler.upgrade(request, socket, head));
@@ -144,8 +135,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     await new Promise<void>((resolve, reject) => server.once("error", reject).listen(place.port, place.host, resolve));
   } catch (error) {
     log(`failed to create listener: failed to listen on ${settings.bind.address}:${settings.bind.port}: ${(error as Error).message}`, "E");
-    channel.close();
-    compactor.close();
+    for (const etcd of etcds) etcd.close();
     audit.close();
     return 1;
   }
@@ -194,9 +184,9 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   });
   controllers.start();
   let code = 0;
-  void reachEtcd(client, settings.etcd.servers, log, gone.signal).then((reached) => {
+  void Promise.all(etcds.map(({ client, servers }) => reachEtcd(client, servers, log, gone.signal))).then((reached) => {
     if (state.ending) return;
-    if (reached) return log(`Serving securely on ${settings.bind.address}:${state.port}`);
+    if (reached.every(Boolean)) return log(`Serving securely on ${settings.bind.address}:${state.port}`);
     log("Error creating leases: error creating storage factory: context deadline exceeded", "F");
     code = 255;
     gone.abort();
@@ -214,12 +204,11 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   if (settings.shutdownDelayMs > 0) await pause(settings.shutdownDelayMs);
   // who comes now should not be sent here any more, and another one may lead; an etcd that does not answer must not hold that up
   await Promise.race([Promise.all([state.bootstrapped ? masters.close() : undefined, controllers.close()]), pause(FAREWELL_MS)]);
-  compactor.close();
+  for (const etcd of etcds) etcd.stopCompacting();
   files.close();
   await ended(server, api, meters, pause);
   trace.close();
-  watches.close();
-  channel.close();
+  for (const etcd of etcds) etcd.close();
   audit.close();
   log("[graceful-termination] apiserver is exiting");
   return code;
@@ -265,7 +254,7 @@ function authorizer(modes: readonly string[], api: Api, roles: RoleSource): Auth
 
 function healthChecks(
   settings: Settings,
-  store: TraceStore,
+  store: KeyValueStore,
   state: { readonly bootstrapped: boolean; readonly ending: boolean },
   log: (text: string) => void,
 ): ConstructorParameters<typeof Handler>[0]["health"] {

@@ -14,12 +14,14 @@ import type { ServiceAccountKeys } from "../../kubernetes/server/service-account
 import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
 import { noTls, readPair, readTlsFile, type TlsInfo } from "../../ground/tls/tls-info.ts";
 import { parseDuration } from "../go/duration.ts";
+import { type EtcdOverrides, parseOverrides } from "./etcd-overrides.ts";
 import { FlagError, type FlagName, type FlagValues, isTrue } from "./flags.ts";
 import { pluginsOf } from "./admission.ts";
 
 export interface Settings {
   readonly etcd: {
     readonly servers: readonly string[];
+    readonly overrides: EtcdOverrides;
     readonly tls: TlsInfo | undefined;
     readonly root: string;
     readonly compactionMs: number;
@@ -91,6 +93,7 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
   return {
     etcd: {
       servers: flags["etcd-servers"].split(",").map((server) => server.trim()),
+      overrides: parseOverrides(flags["etcd-servers-overrides"]),
       tls: etcdTls(real),
       root: `/${flags["etcd-prefix"].replace(/^\/+|\/+$/g, "")}`,
       compactionMs: duration(flags, "etcd-compaction-interval"),

@@ -12,8 +12,9 @@ export const TESTER: WriteContext = { manager: "test", dryRun: false, fieldValid
 
 export function memoryApi(clock: Clock, kinds: Kinds = plainKinds): Api {
   let uid = 0;
+  const store = new MemoryStore();
   return new Api({
-    store: new MemoryStore(),
+    storeFor: () => store,
     root: "/registry",
     kinds,
     transformerFor: noEncryption,

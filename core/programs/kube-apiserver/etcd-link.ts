@@ -1,0 +1,46 @@
+/** What an API server holds of one etcd cluster: the connection, the store on it, and the compactor of its history. */
+import { Client, connectPatiently, Watches } from "../../etcd/client/index.ts";
+import type { AddressBook } from "../../ground/platform/address-book.ts";
+import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { TlsDialer } from "../../ground/tls/tls-dial.ts";
+import { Compactor } from "../../kubernetes/server/compactor.ts";
+import { EtcdStore } from "../../kubernetes/server/etcd-store.ts";
+import { EventLeases } from "../../kubernetes/server/event-leases.ts";
+import type { KeyValueStore } from "../../kubernetes/server/key-value-store.ts";
+import { type StoreTrace, TraceStore, tracedGrants } from "../../kubernetes/server/trace-store.ts";
+import type { Log } from "./log.ts";
+import type { Settings } from "./settings.ts";
+
+export interface EtcdLink {
+  readonly servers: readonly string[];
+  readonly client: Client;
+  readonly store: KeyValueStore;
+  stopCompacting(): void;
+  close(): void;
+}
+
+export function linkEtcd(servers: readonly string[], settings: Settings["etcd"], addressBook: AddressBook, trace: StoreTrace, log: Log): EtcdLink {
+  const channel = connectPatiently(servers, {
+    addressBook,
+    dialTimeoutMs: 20_000,
+    keepaliveTimeMs: 30_000,
+    keepaliveTimeoutMs: 10_000,
+    leavesOnGoaway: true,
+    ...(settings.tls === undefined ? {} : { tls: new TlsDialer(settings.tls, ["h2"]) }),
+  });
+  const client = new Client(channel);
+  const watches = new Watches(channel);
+  const leases = new EventLeases(tracedGrants(client, trace), nodeClock, { seconds: settings.leaseReuseS, objects: 1000 });
+  const compactor = new Compactor(client, nodeClock, settings.compactionMs, log);
+  return {
+    servers,
+    client,
+    store: new TraceStore(new EtcdStore(client, watches, leases), trace),
+    stopCompacting: () => compactor.close(),
+    close: () => {
+      compactor.close();
+      watches.close();
+      channel.close();
+    },
+  };
+}
