@@ -3,7 +3,7 @@ import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Files that take longest, whatever their size says: begun last, each would run alone at the end. */
-const LONGEST = /(eight-hours|same-answers-random|mixed-combinations|kubectl|cluster-life)\.test\.ts$/;
+const LONGEST = /(eight-hours|same-answers-random|mixed-combinations|kubectl|cluster-life|same-as-bash)\.test\.ts$/;
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
