@@ -42,7 +42,7 @@ export class LabCluster implements Cluster {
   async kill(member: string): Promise<void> {
     const host = this.lab.machine(member);
     this.lab.faults.kill(member);
-    await this.until("end", () => !host.memberRuns);
+    await this.until("end", () => !host.member.runs);
   }
 
   async restart(member: string): Promise<void> {
@@ -50,7 +50,7 @@ export class LabCluster implements Cluster {
     // systemd gives up a unit that starts too often; a test may do it in a loop
     host.services.resetFailed(host.memberUnit);
     // the watches of a test would hold the member for seven seconds
-    host.send({ type: "hurry" });
+    host.member.send({ type: "hurry" });
     await host.restartMember();
     await this.until("serve", () => host.isHealthy(HEALTH_MS));
   }
@@ -61,7 +61,7 @@ export class LabCluster implements Cluster {
 
   async heal(): Promise<void> {
     this.lab.faults.heal();
-    const running = this.lab.hosts.filter((host) => host.memberRuns);
+    const running = this.lab.hosts.filter((host) => host.member.runs);
     await this.until("serve", async () => (await Promise.all(running.map((host) => host.isHealthy(HEALTH_MS)))).every(Boolean));
   }
 
@@ -76,13 +76,13 @@ export class LabCluster implements Cluster {
 
   /** Of two that believe it, as when the old one was cut off, the one of the newer term is right. */
   private leads(): string | undefined {
-    const views = this.lab.hosts.filter((host) => host.memberRuns).map((host) => host.view());
+    const views = this.lab.hosts.filter((host) => host.member.runs).map((host) => host.view());
     const leaders = views.filter(({ raft }) => raft?.role === "leader");
     return leaders.sort((a, b) => b.raft!.term - a.raft!.term)[0]?.host;
   }
 
   private async serves(host: LabHostMachine): Promise<boolean> {
-    if (!host.memberRuns || !(await host.isHealthy(HEALTH_MS))) return false;
+    if (!host.member.runs || !(await host.isHealthy(HEALTH_MS))) return false;
     return !this.kubernetes || host.isApiserverReady(HEALTH_MS);
   }
 

@@ -11,8 +11,8 @@ export interface ReachedHost {
   readonly access: ClientAccess;
   readonly addressBook: AddressBook;
   readonly files: HostTree;
-  /** its member told that it is a learner: such a one answers next to nothing (etcd's v3rpc/interceptor.go) */
-  readonly isLearner: boolean;
+  /** one that told that it is a learner answers next to nothing (etcd's v3rpc/interceptor.go) */
+  readonly member: { readonly isLearner: boolean };
 }
 
 export class HostChannel implements MemberChannel {
@@ -29,7 +29,7 @@ export class HostChannel implements MemberChannel {
   }
 
   get ready(): boolean {
-    return !this.host.isLearner && this.open !== undefined && this.open.name === this.wanted() && this.open.channel.ready;
+    return !this.host.member.isLearner && this.open !== undefined && this.open.name === this.wanted() && this.open.channel.ready;
   }
 
   async connect(): Promise<void> {
@@ -63,7 +63,7 @@ export class HostChannel implements MemberChannel {
   /** @throws ConnectionError where TLS is asked for and its files are not there, and of a learner */
   private channel(): MemberChannel {
     const { access, files } = this.host;
-    if (this.host.isLearner) throw new ConnectionError(`${access.url} is a learner's`, false);
+    if (this.host.member.isLearner) throw new ConnectionError(`${access.url} is a learner's`, false);
     const name = this.wanted();
     if (this.open?.name === name) return this.open.channel;
     this.close();

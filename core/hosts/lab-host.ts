@@ -1,4 +1,4 @@
-/** One host of a lab: its files, services and journal, the etcd process on it, and what is known of that member. */
+/** One host of a lab: its files, services and journal, and the programs that run on it. */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { ProgramIo } from "../programs/program.ts";
@@ -6,31 +6,29 @@ import { hostAddressBook } from "../programs/host-address-book.ts";
 import type { HostAddressBook } from "../ground/platform/address-book.ts";
 import type { Clock } from "../ground/platform/clock.ts";
 import type { ApiserverWord } from "../ground/probe/apiserver-channel.ts";
-import type { HostAddresses, LabWord, MemberWord } from "../ground/probe/channel.ts";
+import type { HostAddresses, MemberWord } from "../ground/probe/channel.ts";
 import { type EtcdFiles, type HostFiles, type ProcessRow, type ShellHost, type ShellWorld, UnitError } from "./shell/world.ts";
 import { actedVersion } from "./member/acted-version.ts";
 import type { HostAddress } from "./addresses.ts";
-import { type CertificateFiles, certificateFiles } from "./files/certificate-files.ts";
-import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../lab/contract/state.ts";
+import type { MemberView, ProcessState } from "../lab/contract/state.ts";
 import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "./member/etcd-launch.ts";
 import { EtcdProxy, isProxy, proxyPort } from "./member/etcd-proxy.ts";
 import { EtcdService } from "./member/etcd-service.ts";
 import { healthy } from "./member/health-probe.ts";
+import { HostMember } from "./member/host-member.ts";
 import { accessOf, type ClientAccess, dialerOf } from "./host-access.ts";
 import { furnishHost, type HostPlan } from "./host-files.ts";
 import { HostScripts } from "./units/host-scripts.ts";
 import { HostTree } from "./files/host-tree.ts";
-import { impossibleFaults } from "./impossible-faults.ts";
 import { KubeadmHost } from "./kubelet/kubeadm-host.ts";
 import { probeFrom } from "./kubelet/probe-call.ts";
 import { Journal } from "./units/journal.ts";
 import { peerUrlOf } from "./member/member-files.ts";
 import { HostApiservers } from "./apiserver/host-apiservers.ts";
 import { retireWatcherUnit } from "./apiserver/apiserver-unit.ts";
-import { reasonIn } from "./log-lines.ts";
 import type { SpawnMember } from "./member/member-process.ts";
 import { ServiceManager } from "./units/service-manager.ts";
-import type { RunningService, ServiceEnd } from "./units/service-runner.ts";
+import type { RunningService } from "./units/service-runner.ts";
 import { UnitFileError } from "./units/unit-file.ts";
 import { TlsError } from "../ground/tls/tls-info.ts";
 import { asUser, currentUser, ROOT } from "../ground/platform/rights/user.ts";
@@ -107,30 +105,14 @@ export class LabHostMachine implements ShellHost {
   /** undefined on systemd's hosts */
   readonly kubeadm: KubeadmHost | undefined;
   readonly parts: HostParts;
-  private etcd: EtcdService | undefined;
-  private state: ProcessState = "stopped";
-  private stateSince: number;
-  private startedAt = 0;
-  private failure = "";
-  private id = "";
-  private clusterId = "";
-  private raft: RaftView | null = null;
-  private expired = 0;
-  private command = "";
-  private environment: Readonly<Record<string, string>> = {};
-  private user = ROOT;
+  readonly member: HostMember;
   private readonly owners: Owners;
-  private settings: ReadonlyMap<string, string> = new Map();
   private way: ClientAccess;
-  /** the member has told something on its channel */
-  private told = false;
-  /** etcd is still to be set up here */
-  private bare: boolean;
+  /** etcd was still to be set up here when the lab was opened */
+  private readonly wasBare: boolean;
   /** until the last process has ended */
   private goingDown: Promise<void> | undefined;
   private readonly closing = new AbortController();
-  private noCertificate = "";
-  private impossible: { readonly key: string; readonly faults: ImpossibleFaults } | undefined;
 
   constructor(private readonly options: LabHostOptions) {
     const { own, folder, clock } = options;
@@ -151,8 +133,7 @@ export class LabHostMachine implements ShellHost {
     if (options.isNew) options.pki.etcd(this.files, own);
     if (options.isNew || isOld) options.pki.kubernetes(this.files, own);
     this.journal = new Journal(join(folder, "journal", `${own.host}.jsonl`), clock);
-    this.stateSince = clock.now();
-    this.noCertificate = typeof this.certificates === "string" ? this.certificates : "";
+    this.member = new HostMember({ ...options, files: this.files, lastLine: () => this.memberLog.last("etcd.service")?.text ?? "" });
     this.scripts = new HostScripts({ host: this, tree: this.files, clock, world: options.world });
     this.apiservers = new HostApiservers(clock, () => options.onChange());
     this.starter = new ProgramStarter(this, { ...options, scripts: this.scripts, startEtcd: (...start) => this.startEtcd(...start) });
@@ -173,7 +154,7 @@ export class LabHostMachine implements ShellHost {
       if (this.parts.hearUnit(line)) options.onChange();
     });
     this.way = accessOf(own, this.unitSettings(), this.files);
-    this.bare = options.plan.spare && !this.services.has("etcd.service");
+    this.wasBare = options.plan.spare && !this.services.has("etcd.service");
   }
 
   /** How clients reach the member that runs here or, where none runs, the one that its unit would start. */
@@ -187,10 +168,6 @@ export class LabHostMachine implements ShellHost {
   get outsideUrl(): string {
     const { host, port } = this.addressBook.resolve({ host: this.address, port: this.options.own.clientPort });
     return `http${this.way.tls === undefined ? "" : "s"}://${host}:${port}`;
-  }
-
-  get isLearner(): boolean {
-    return this.raft?.role === "learner";
   }
 
   /** Answers linearizable reads: it has a leader, and lets the lab in. */
@@ -216,92 +193,23 @@ export class LabHostMachine implements ShellHost {
     this.way = accessOf(this.options.own, this.unitSettings(), this.files);
   }
 
-  /** "" until the member has told it */
-  get memberId(): string {
-    return this.id;
-  }
-  get memberRuns(): boolean {
-    return this.etcd !== undefined;
-  }
-  /** the member runs and listens to the lab's words */
-  get hears(): boolean {
-    return this.etcd !== undefined && this.told;
-  }
-
-  /** The same object as long as nothing about it is new. */
-  get impossibleFaults(): ImpossibleFaults {
-    const deaf = this.state === "running" && !this.told;
-    const runs = this.memberRuns;
-    const key = `${deaf} ${runs} ${this.noCertificate}`;
-    if (this.impossible?.key !== key)
-      this.impossible = { key, faults: impossibleFaults({ platform: process.platform, runs, deaf, noCertificate: this.noCertificate }) };
-    return this.impossible.faults;
-  }
-
-  /** Certificates of the etcd that was started last, or why there are none to speak of. */
-  get certificates(): CertificateFiles | string {
-    return certificateFiles(this.settings, this.files);
-  }
-
   view(): MemberView {
     return {
       host: this.name,
-      ...(this.bare && { spare: true }),
-      id: this.id,
-      clusterId: this.clusterId,
+      ...(this.wasBare && !this.member.hasRun && { spare: true }),
       clientUrl: this.outsideUrl,
       peerUrl: peerUrlOf(this.options.own, this.options.plan.member.tls),
-      process: this.state,
-      processSince: this.stateSince,
-      pid: this.etcd?.pid ?? null,
-      failure: this.failure,
-      raft: this.raft,
-      impossible: this.impossibleFaults,
-      ...(this.expired > 0 && { expired: this.expired }),
+      ...this.member.view(),
     };
   }
 
-  hello(id: string, clusterId: string): void {
-    this.id = id;
-    this.clusterId = clusterId;
-    this.told = true;
-    this.options.onChange();
-  }
-
-  observed(raft: RaftView): void {
-    this.raft = raft;
-  }
-
-  observedExpired(certificates: number): void {
-    if (certificates === this.expired) return;
-    this.expired = certificates;
-    this.options.onChange();
-  }
-
-  send(word: LabWord): void {
-    this.etcd?.send(word);
-  }
-
-  /** @returns false when no etcd runs here */
-  signalMember(signal: NodeJS.Signals): boolean {
-    if (this.etcd?.signal(signal) !== true) return false;
-    if (signal === "SIGSTOP") this.turn("paused");
-    if (signal === "SIGCONT" && this.state === "paused") this.turn("running");
-    return true;
-  }
-
   signal(pid: number, signal: NodeJS.Signals): boolean {
-    if (pid === this.etcd?.pid) return this.signalMember(signal);
+    if (pid === this.member.pid) return this.member.signal(signal);
     return this.apiservers.signal(pid, signal) ?? this.scripts.signal(pid, signal) ?? false;
   }
 
   processes(): readonly ProcessRow[] {
-    const others = [...this.apiservers.processes(), ...this.scripts.processes()];
-    if (this.etcd?.pid === undefined) return others;
-    const state = this.state === "paused" ? "T" : "Sl";
-    const { clientPort, peerPort } = this.options.own;
-    const { command, environment } = this;
-    return [{ pid: this.etcd.pid, ports: [clientPort, peerPort], user: this.user.name, state, startedAt: this.startedAt, command, environment }, ...others];
+    return [...this.member.processes(), ...this.apiservers.processes(), ...this.scripts.processes()];
   }
 
   dataDirectory(): string {
@@ -320,11 +228,6 @@ export class LabHostMachine implements ShellHost {
       if (error instanceof UnitFileError || isInTheWay(error)) return undefined;
       throw error;
     }
-  }
-
-  /** Flags of the etcd that runs here, as command line, environment and file said when it was started; undefined when none runs. */
-  get runningSettings(): ReadonlyMap<string, string> | undefined {
-    return this.etcd === undefined ? undefined : this.settings;
   }
 
   versionOf(program: string): string {
@@ -401,7 +304,7 @@ export class LabHostMachine implements ShellHost {
   /** @param graceMs how long each process may take to end; 0 kills at once */
   async close(graceMs: number): Promise<void> {
     this.closing.abort();
-    this.send({ type: "hurry" });
+    this.member.send({ type: "hurry" });
     await this.services.close(graceMs);
     await this.kubeadm?.close(graceMs);
     await this.endPrograms(graceMs);
@@ -413,11 +316,7 @@ export class LabHostMachine implements ShellHost {
 
   /** Those that a shell started are no unit's. */
   private async endPrograms(graceMs: number): Promise<void> {
-    const { etcd } = this;
-    if (etcd !== undefined) {
-      etcd.stop(graceMs);
-      await etcd.ended;
-    }
+    await this.member.end(graceMs);
     await this.apiservers.close(graceMs);
   }
 
@@ -484,11 +383,11 @@ export class LabHostMachine implements ShellHost {
       clock: this.options.clock,
       startProgram: (...start) => this.starter.inContainer(...start),
       onLine: (container, text) => {
-        if (container === "etcd") this.memberLog.add("etcd.service", this.etcd?.pid ?? 0, text);
+        if (container === "etcd") this.memberLog.add("etcd.service", this.member.pid ?? 0, text);
         else if (this.parts.hear(container, text)) this.options.onChange();
       },
       onChange: () => this.options.onChange(),
-      memberRuns: () => this.memberRuns,
+      memberRuns: () => this.member.runs,
       runs: (unit) =>
         this.services
           .loaded()
@@ -529,14 +428,8 @@ export class LabHostMachine implements ShellHost {
       );
     }
     // a second etcd on a host fails by itself, on its port; the first stays the one that the lab shows
-    const first = this.etcd === undefined;
-    if (first) {
-      this.failure = "";
-      this.told = false;
-      this.user = user;
-      this.settings = this.settingsFor(command, environment, cwd, tree);
-      this.way = accessOf(options.own, this.settings, this.files);
-    }
+    const settings = this.member.runs ? undefined : this.settingsFor(command, environment, cwd, tree);
+    if (settings !== undefined) this.way = accessOf(options.own, settings, this.files);
     const service = new EtcdService({
       name: command[0] ?? "etcd",
       program: options.etcdProgram,
@@ -551,52 +444,13 @@ export class LabHostMachine implements ShellHost {
       clock: options.clock,
       spawnMember: options.spawnMember,
       onWord: (word) => {
-        this.told = true;
+        this.member.heard();
         options.onWord(word);
       },
       onOutput,
     });
-    if (first) {
-      this.noCertificate = typeof this.certificates === "string" ? this.certificates : "";
-      this.environment = environment;
-      this.adopt(service, command);
-    }
+    const ports = [options.own.clientPort, options.own.peerPort];
+    if (settings !== undefined) this.member.adopt(service, { command: command.join(" "), environment, user: user.name, ports, settings });
     return service;
-  }
-
-  private adopt(service: EtcdService, command: readonly string[]): void {
-    this.etcd = service;
-    this.bare = false;
-    this.command = command.join(" ");
-    this.startedAt = this.options.clock.now();
-    this.turn("starting");
-    void service.ready.then(() => {
-      if (this.etcd === service && this.state === "starting") this.turn("running");
-    });
-    void service.ended.then((end) => {
-      if (this.etcd !== service) return;
-      this.etcd = undefined;
-      this.sawEnd(end);
-    });
-  }
-
-  private sawEnd(end: ServiceEnd): void {
-    if (end.signal === "SIGKILL") {
-      this.failure = end.overdue === true ? "it had not ended in time when it was asked to" : "";
-      this.turn("killed");
-    } else if (end.failure === "" && (end.code === 0 || end.signal === "SIGTERM" || end.signal === "SIGINT")) this.turn("stopped");
-    else {
-      const last = this.memberLog.last("etcd.service")?.text ?? "";
-      this.failure = end.failure !== "" ? end.failure : reasonIn(last);
-      this.turn("failed");
-    }
-  }
-
-  private turn(state: ProcessState): void {
-    if (state === this.state) return;
-    this.state = state;
-    this.stateSince = this.options.clock.now();
-    this.options.onProcess(state, this.failure);
-    this.options.onChange();
   }
 }

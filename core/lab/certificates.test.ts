@@ -115,7 +115,7 @@ describe("certificates of a lab that is opened", () => {
   it("stay as they are where they are to have ended", async () => {
     const lab = await open("lab", 0);
     lab.start();
-    await expect.poll(() => lab.machine("m1").memberRuns).toBe(true);
+    await expect.poll(() => lab.machine("m1").member.runs).toBe(true);
     const good = certificates("lab");
     await lab.execute("fault.file", { host: "m1", kind: "certificate-expired" });
     await lab.close();
@@ -132,7 +132,7 @@ describe("certificates of a lab that is opened", () => {
     let later = 0;
     const lab = await open("lab", () => later, flavour);
     lab.start();
-    await expect.poll(() => lab.machine("m1").memberRuns).toBe(true);
+    await expect.poll(() => lab.machine("m1").member.runs).toBe(true);
     const shown = (): number | undefined => lab.snapshot().state.members[0]!.expired;
     const glanced = (): number | undefined => {
       lab.subscribe(() => undefined)();

@@ -182,7 +182,7 @@ describe("a lab", () => {
     lab.faults.heal();
     await lab.close("discard");
     await rebooting;
-    expect(lab.hosts.map((host) => host.memberRuns)).toEqual([false, false, false]);
+    expect(lab.hosts.map((host) => host.member.runs)).toEqual([false, false, false]);
     expect(members.length).toBeLessThanOrEqual(4);
   });
   it("lets a member's log name program and file as its unit does", async () => {

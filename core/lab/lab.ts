@@ -198,13 +198,13 @@ export class Lab implements LabHost, CommandedLab {
     const shape = shapeOf(file);
     // what is seen, and what may be broken
     this.seen = new Observation(clock, emptyState(options, file.name), {
-      hostOf: (id) => this.hosts.find((host) => host.memberId === id)?.name,
+      hostOf: (id) => this.hosts.find((host) => host.member.id === id)?.name,
       shownOn: (host, text) => this.machine(host).files.shownText(text),
     });
     const { feed } = this.seen;
     this.mail = new Mail({
       hosts: plan.hosts.map((one) => one.host),
-      send: (host, word) => this.machine(host).send(word),
+      send: (host, word) => this.machine(host).member.send(word),
       onChange: (mail) => feed.setMail(mail),
     });
     this.faults = new LabFaults({
@@ -322,7 +322,7 @@ export class Lab implements LabHost, CommandedLab {
   async waitForLeader(timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
     const deadline = this.options.clock.monotonic() + timeoutMs;
     while (this.options.clock.monotonic() < deadline && signal?.aborted !== true) {
-      const answers = await Promise.all(this.hosts.filter((host) => host.memberRuns).map((host) => host.isHealthy(1000)));
+      const answers = await Promise.all(this.hosts.filter((host) => host.member.runs).map((host) => host.isHealthy(1000)));
       if (answers.some(Boolean)) return true;
       await new Promise<void>((resolve) => this.options.clock.after(POLL_MS, resolve));
     }
@@ -399,8 +399,8 @@ export class Lab implements LabHost, CommandedLab {
   private telemetryEvents(): TelemetryEvents {
     return {
       onHello: (host, id, clusterId) => {
-        this.machine(host).hello(id, clusterId);
-        this.machine(host).send({ type: "watching", on: this.lookouts.isLooking("watching") });
+        this.machine(host).member.hello(id, clusterId);
+        this.machine(host).member.send({ type: "watching", on: this.lookouts.isLooking("watching") });
         this.faults.tell();
         this.mail.brief(host);
       },
@@ -463,7 +463,7 @@ export class Lab implements LabHost, CommandedLab {
 
   /** Members tell everything only while a window looks. */
   private look(): void {
-    for (const host of this.hosts) host.send({ type: "watch", level: this.seen.feed.watched ? "on" : "off" });
+    for (const host of this.hosts) host.member.send({ type: "watch", level: this.seen.feed.watched ? "on" : "off" });
     if (this.seen.feed.watched) this.follower.begin();
     else this.follower.end();
     this.glances.set(this.seen.feed.watched);
@@ -471,23 +471,23 @@ export class Lab implements LabHost, CommandedLab {
 
   /** For the recording: a member that begins to tell of watchers and leases tells at once, and once is enough. */
   private askForWatching(host: LabHostMachine): void {
-    host.send({ type: "watching", on: true });
-    host.send({ type: "watching", on: false });
+    host.member.send({ type: "watching", on: true });
+    host.member.send({ type: "watching", on: false });
   }
 
   private countExpired(): void {
-    for (const [host, expired] of this.expired) host.observedExpired(expired.count(this.options.clock.now()));
+    for (const [host, expired] of this.expired) host.member.observedExpired(expired.count(this.options.clock.now()));
   }
 
   private observed(host: string, raft: RaftView): void {
     const machine = this.machine(host);
-    machine.observed(raft);
+    machine.member.observed(raft);
     this.seen.feed.observed(machine.view());
   }
 
   /** The first window begins to look at something, or the last one ends. */
   private turnLook(topic: LookTopic, host: string, on: boolean): void {
-    if (topic === "watching") for (const one of this.hosts) one.send({ type: "watching", on });
+    if (topic === "watching") for (const one of this.hosts) one.member.send({ type: "watching", on });
     else if (topic === "snapshots") this.snapshots.look(on);
     else if (topic === "kubernetes") this.registry.look(on);
     else this.logs.follow(this.machine(host), on);
@@ -521,7 +521,7 @@ export class Lab implements LabHost, CommandedLab {
         set: (on) => this.faults.step(on),
         letters: () =>
           this.mail.view().letters.map((letter) => {
-            const to = this.hosts.find((host) => host.memberId === letter.to)?.name ?? letter.to;
+            const to = this.hosts.find((host) => host.member.id === letter.to)?.name ?? letter.to;
             return { id: letter.id, text: `${letter.from} to ${to}: ${letterWords(letter)}` };
           }),
         settle: (ids, fate) => this.mail.settle(ids, fate),

@@ -64,7 +64,7 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line",
   async function groupsOfPaths(): Promise<string[][]> {
     const lab = await open(whole, flavour);
     lab.start();
-    await expect.poll(() => lab.machine("m1").memberRuns).toBe(true);
+    await expect.poll(() => lab.machine("m1").member.runs).toBe(true);
     await lab.close();
     for (const folder of ALSO) mkdirSync(join(rootOf(whole), folder), { recursive: true });
     const paths = readdirSync(rootOf(whole), { recursive: true, withFileTypes: true }).map((one) => relative(rootOf(whole), join(one.parentPath, one.name)));
@@ -105,7 +105,7 @@ it("snapshots are looked for while the unit of a running member is half edited",
   const lab = await open(join(base, "edited"), "systemd");
   try {
     lab.start();
-    await expect.poll(() => lab.machine("m1").memberRuns).toBe(true);
+    await expect.poll(() => lab.machine("m1").member.runs).toBe(true);
     writeFileSync(lab.machine("m1").files.real("/etc/systemd/system/etcd.service"), "[Service\n");
     expect(await lab.snapshots.list()).toMatchObject({ snapshots: [] });
   } finally {

@@ -18,7 +18,7 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
   it("has three members, and three control planes without any", async () => {
     expect(await typed(readFileSync(join(import.meta.dirname, "documented-external.sh"), "utf8"))).toMatch(/node\/m6 condition met\n$/);
     expect(await nodes()).toBe("m4 Ready control-plane\nm5 Ready control-plane\nm6 Ready control-plane\n");
-    expect(hosts.lab.hosts.filter(({ memberRuns }) => memberRuns).map(({ name }) => name)).toEqual(["m1", "m2", "m3"]);
+    expect(hosts.lab.hosts.filter(({ member }) => member.runs).map(({ name }) => name)).toEqual(["m1", "m2", "m3"]);
     expect(await typed("systemctl status kubelet")).toContain(
       "             /etc/systemd/system/kubelet.service.d\n             └─20-etcd-service-manager.conf",
     );

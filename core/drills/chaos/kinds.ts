@@ -71,8 +71,8 @@ async function leaderOf({ eyes, hosts }: Ground): Promise<string> {
 
 async function kill(host: string, ground: Ground): Promise<void> {
   const machine = ground.lab.machine(host);
-  if (machine.memberRuns) ground.lab.faults.kill(host);
-  await until(ground, () => !machine.memberRuns);
+  if (machine.member.runs) ground.lab.faults.kill(host);
+  await until(ground, () => !machine.member.runs);
 }
 
 /** As somebody does who finds it down and only tries once more. */
@@ -201,7 +201,7 @@ const wrongFlag: Doing = async ({ host, way }, ground) => {
   const machine = ground.lab.machine(host);
   const { line, replaces, text } = WRONG_LINES[way % WRONG_LINES.length]!;
   await machine.services.stop("etcd");
-  await until(ground, () => !machine.memberRuns);
+  await until(ground, () => !machine.member.runs);
   const real = machine.files.real(CONFIG);
   const before = readFileSync(real, "utf8");
   writeFileSync(real, replaces !== undefined && replaces.test(before) ? before.replace(replaces, line) : `${before.trimEnd()}\n${line}\n`);
@@ -213,7 +213,7 @@ const expiredCertificate: Doing = async ({ host }, ground) => {
   const machine = ground.lab.machine(host);
   const real = (name: string): string => machine.files.real(`${PKI}/${name}`);
   await machine.services.stop("etcd");
-  await until(ground, () => !machine.memberRuns);
+  await until(ground, () => !machine.member.runs);
   const [ca, key] = [readFileSync(real("ca.crt")), readFileSync(real("ca.key"))];
   const names = ["server.crt", "peer.crt"];
   for (const name of names) writeFileSync(real(name), expiredCopy(readFileSync(real(name)), ca, key, new Date(ground.clock.now())));

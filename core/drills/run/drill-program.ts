@@ -102,7 +102,7 @@ export function taskText(run: DrillRun): string {
 async function putPatiently(run: DrillRun, key: string, value: Buffer): Promise<void> {
   for (let tries = 0; ; tries++) {
     try {
-      const host = run.eyes.hosts.filter((name) => run.lab.machine(name).memberRuns)[tries % run.eyes.hosts.length] ?? run.eyes.hosts[0]!;
+      const host = run.eyes.hosts.filter((name) => run.lab.machine(name).member.runs)[tries % run.eyes.hosts.length] ?? run.eyes.hosts[0]!;
       await run.eyes.client(host).put({ key: Buffer.from(key), value }, { timeoutMs: 10_000 });
       return;
     } catch (error) {
@@ -147,7 +147,7 @@ const setupVerbs: Readonly<Record<string, SetupVerb>> = {
   /** drill flip HOST KEY VALUE: changes a value in the database of a member that does not run */
   async flip(run, [host = "", key = "", value = ""]) {
     const machine = run.lab.machine(host);
-    if (machine.memberRuns) throw new Error(`etcd runs on ${host}`);
+    if (machine.member.runs) throw new Error(`etcd runs on ${host}`);
     const path = machine.files.real(`${machine.dataDirectory()}/member/snap/db`);
     if (!(await flipValue(path, key, value))) throw new Error(`${key} is not in the database of ${host}`);
   },

@@ -299,7 +299,7 @@ export class DrillRun {
     const founders = this.lab.hosts.slice(0, this.drill.members);
     const deadline = this.options.clock.monotonic() + LEADER_MS;
     while (!signal.aborted && this.options.clock.monotonic() < deadline) {
-      const serving = await Promise.all(founders.filter((host) => host.memberRuns).map((host) => this.eyes.serves(host.name)));
+      const serving = await Promise.all(founders.filter((host) => host.member.runs).map((host) => this.eyes.serves(host.name)));
       if (serving.every(Boolean)) return;
       await this.pause(100);
     }

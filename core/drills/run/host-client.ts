@@ -13,7 +13,7 @@ export function clientOf(host: ReachedHost): Client {
     addressBook: host.addressBook,
     files: host.files,
     // a drill asks learners, too: it knows what they answer
-    isLearner: false,
+    member: { isLearner: false },
   };
   return new Client(new HostChannel(reached, { dialTimeoutMs: 1000, keepaliveTimeMs: KEEPALIVE_MS, keepaliveTimeoutMs: 2000 }));
 }

@@ -181,7 +181,7 @@ export class LabEyes implements Eyes {
   }
 
   settings(host: string): ReadonlyMap<string, string> | undefined {
-    return this.options.lab.machine(host).runningSettings;
+    return this.options.lab.machine(host).member.settings;
   }
 
   async run(host: string, line: string): Promise<CommandResult> {

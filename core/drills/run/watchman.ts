@@ -136,7 +136,7 @@ export class Watchman {
           pid: pid ?? undefined,
           member: mine?.member ?? (running ? host.view().id : ""),
           cluster: mine?.cluster ?? "",
-          flags: host.runningSettings ?? new Map<string, string>(),
+          flags: host.member.settings ?? new Map<string, string>(),
           hasData: hasData(host),
           databases: databasesUnder(host.files.root, 0),
         };
@@ -176,6 +176,6 @@ function digestOf(path: string): string | undefined {
 /** In the folder that the running process was told, whatever its file says by now. */
 function hasData(host: Lab["hosts"][number]): boolean {
   const found = host.findDataDirectory();
-  const folder = host.runningSettings?.get("data-dir") ?? (found === undefined ? undefined : host.files.shown(found));
+  const folder = host.member.settings?.get("data-dir") ?? (found === undefined ? undefined : host.files.shown(found));
   return folder !== undefined && statAt(host.files, `${folder}/member/snap/db`) !== undefined;
 }

@@ -77,8 +77,8 @@ export interface ShellHost {
   processes(): readonly ProcessRow[];
   /** false when this host has no such process */
   signal(pid: number, signal: NodeJS.Signals): boolean;
-  /** of the member that runs here, or ran last; "" until one has told it */
-  readonly memberId?: string;
+  /** the one that runs here, or ran last; its id is "" until one has told it */
+  readonly member?: { readonly id: string };
   /** where etcd keeps its data on this host, as its service is configured */
   dataDirectory(): string;
   /** of a host whose services are static pods of a kubelet; absent: it has no containers */

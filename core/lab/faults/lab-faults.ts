@@ -110,7 +110,7 @@ export class LabFaults implements FaultDesk {
 
   /** @throws CommandError with the reason */
   private checkPossible(host: string, kind: FaultKind): void {
-    const reason = this.parts.machine(host).impossibleFaults[kind];
+    const reason = this.parts.machine(host).member.impossibleFaults[kind];
     if (reason !== undefined) throw new CommandError("failed", `${host}: ${reason}`);
   }
 
@@ -180,7 +180,7 @@ export class LabFaults implements FaultDesk {
   undo(id: string): void {
     if (id === STEP_MODE && this.board.find(id) !== undefined) return this.step(false);
     const fault = this.board.undo(id);
-    if (fault.kind === "paused") this.parts.machine(fault.host).signalMember("SIGCONT");
+    if (fault.kind === "paused") this.parts.machine(fault.host).member.signal("SIGCONT");
     if (fault.kind === "powered-off") this.parts.machine(fault.host).switchOn();
     const left = this.mend(fault);
     const over = fault.kind === "powered-off" ? `${fault.host} is on again` : `no longer: ${fault.text}`;
@@ -207,7 +207,7 @@ export class LabFaults implements FaultDesk {
     this.step(false);
     const undone = this.board.heal();
     for (const fault of undone) {
-      if (fault.kind === "paused") this.parts.machine(fault.host).signalMember("SIGCONT");
+      if (fault.kind === "paused") this.parts.machine(fault.host).member.signal("SIGCONT");
       if (fault.kind === "powered-off") this.parts.machine(fault.host).switchOn();
       const left = this.mend(fault);
       if (left !== "") this.parts.note({ host: fault.host, kind: "fault", text: `${fault.text}: ${left}`, tone: "warn" });
@@ -235,7 +235,7 @@ export class LabFaults implements FaultDesk {
   }
 
   private signalled(host: string, signal: "SIGKILL" | "SIGSTOP" | "SIGCONT"): void {
-    if (!this.parts.machine(host).signalMember(signal)) throw new CommandError("failed", `no etcd runs on ${host}`);
+    if (!this.parts.machine(host).member.signal(signal)) throw new CommandError("failed", `no etcd runs on ${host}`);
   }
 
   /** A process stands still, or does no longer: a fault like others, which is listed and which healing ends. */
@@ -262,19 +262,19 @@ export class LabFaults implements FaultDesk {
     const ids = new Map(
       this.parts
         .hosts()
-        .filter((host) => host.memberId !== "")
-        .map((host) => [host.name, host.memberId]),
+        .filter((host) => host.member.id !== "")
+        .map((host) => [host.name, host.member.id]),
     );
     const deaf = new Set(
       this.parts
         .hosts()
-        .filter((host) => !host.hears)
+        .filter((host) => !host.member.hears)
         .map((host) => host.name),
     );
     for (const host of this.parts.hosts()) {
       host.cuts.set(this.parts.hosts().flatMap(({ name, address }) => (this.board.isCut(host.name, name) ? [address] : [])));
-      host.send({ type: "faults", faults: this.board.membersFaults(host.name, ids, deaf) });
-      host.send({ type: "watch", level: this.parts.feed.watched ? "on" : "off" });
+      host.member.send({ type: "faults", faults: this.board.membersFaults(host.name, ids, deaf) });
+      host.member.send({ type: "watch", level: this.parts.feed.watched ? "on" : "off" });
     }
   }
 }

@@ -86,7 +86,7 @@ export class Founding {
   }
 
   private async leaderIsThere(): Promise<boolean> {
-    const answers = await Promise.all(this.options.voters.filter((host) => host.memberRuns).map((host) => host.isHealthy(1000)));
+    const answers = await Promise.all(this.options.voters.filter((host) => host.member.runs).map((host) => host.isHealthy(1000)));
     return answers.some(Boolean);
   }
 

@@ -195,7 +195,7 @@ export class Snapshots {
     const found: Known[] = [];
     for (const host of this.options.hosts()) {
       // stands in its unit's files: asked once, and not for each of its snapshots
-      const folder = host.memberRuns ? host.findDataDirectory() : undefined;
+      const folder = host.member.runs ? host.findDataDirectory() : undefined;
       for (const file of await this.finder.find(host.files.root)) {
         const ofMember = file.kind === "database" && folder !== undefined && isBelow(folder, file.real) && !file.real.endsWith(".snap.db");
         const before = this.known.find((one) => one.file.real === file.real && one.file.bytes === file.bytes && one.file.at === file.at);
@@ -302,7 +302,7 @@ export class Snapshots {
 function viewOf({ host, file, path, ofMember, reading }: Known): SnapshotView {
   const { kind, bytes, at } = file;
   const read = typeof reading === "object" ? reading : undefined;
-  const live = ofMember && host.memberRuns;
+  const live = ofMember && host.member.runs;
   const state = reading === "checking" ? "checking" : read === undefined ? (live ? "live" : "waiting") : read.damage === null ? "sound" : "damaged";
   return { host: host.name, path, kind, bytes, at, state, digest: read?.digest ?? "unread", report: read?.report ?? null, damage: read?.damage ?? null };
 }

@@ -38,7 +38,7 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       const host = lab.world.host(args.host);
       if (host === undefined) throw new UsageError(`no host ${args.host} in this lab: ${lab.world.hostNames().join(", ")}`);
       lab.start();
-      const expected = lab.hosts.some((one) => one.memberRuns);
+      const expected = lab.hosts.some((one) => one.member.runs);
       if (expected && !(await lab.waitForLeader(LEADER_WAIT_MS, signal)) && !signal.aborted) {
         terminal.err("lab: no member serves; the script runs all the same\n");
       } else if (!(await lab.whenFounded(LEADER_WAIT_MS)) && !signal.aborted) {

@@ -83,7 +83,7 @@ export class LabRemarks implements Reader {
       host: host.name,
       hosts: world.hostNames(),
       addressOf: (name) => world.host(name)?.address,
-      memberIdOf: (name) => world.host(name)?.memberId || undefined,
+      memberIdOf: (name) => world.host(name)?.member?.id || undefined,
       // both are read from files, and few lines need them
       get units() {
         return host.services.list().map((unit) => unit.name.replace(/\.service$/, ""));

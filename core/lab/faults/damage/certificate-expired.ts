@@ -5,7 +5,7 @@ import { CommandError } from "../../contract/host.ts";
 import { type Damage, existing } from "./damage.ts";
 
 export const damage: Damage = (host, now) => {
-  const files = host.certificates;
+  const files = host.member.certificates;
   if (typeof files === "string") throw new CommandError("failed", files);
   const [authority, key] = [files.authority, files.authorityKey].map((path) => readFileSync(existing(host, path)));
   return {

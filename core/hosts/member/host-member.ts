@@ -1,0 +1,188 @@
+/** What is known of a host's member: of the process that runs or ran last, and what it has told on its channel. */
+import type { Clock } from "../../ground/platform/clock.ts";
+import type { LabWord } from "../../ground/probe/channel.ts";
+import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../../lab/contract/state.ts";
+import { type CertificateFiles, certificateFiles } from "../files/certificate-files.ts";
+import type { HostTree } from "../files/host-tree.ts";
+import { impossibleFaults } from "../impossible-faults.ts";
+import { reasonIn } from "../log-lines.ts";
+import type { ProcessRow } from "../shell/world.ts";
+import type { ServiceEnd } from "../units/service-runner.ts";
+import type { EtcdService } from "./etcd-service.ts";
+
+interface HostMemberOptions {
+  readonly files: HostTree;
+  readonly clock: Clock;
+  /** what the member wrote last */
+  readonly lastLine: () => string;
+  readonly onChange: () => void;
+  readonly onProcess: (state: ProcessState, text: string) => void;
+}
+
+interface Launch extends Pick<ProcessRow, "command" | "environment" | "user" | "ports"> {
+  /** its flags, as command line, environment and file say them, with paths as the host sees them */
+  readonly settings: ReadonlyMap<string, string>;
+}
+
+export class HostMember {
+  /** "" until the member has told it */
+  id = "";
+  private clusterId = "";
+  private service: EtcdService | undefined;
+  private launch: (Launch & { readonly startedAt: number }) | undefined;
+  private state: ProcessState = "stopped";
+  private stateSince: number;
+  private failure = "";
+  private raft: RaftView | null = null;
+  private expired = 0;
+  /** it has told something on its channel */
+  private told = false;
+  private noCertificate: string;
+  private impossible: { readonly key: string; readonly faults: ImpossibleFaults } | undefined;
+
+  constructor(private readonly options: HostMemberOptions) {
+    this.stateSince = options.clock.now();
+    this.noCertificate = this.whyNoCertificate();
+  }
+
+  get runs(): boolean {
+    return this.service !== undefined;
+  }
+  /** since the lab was opened */
+  get hasRun(): boolean {
+    return this.launch !== undefined;
+  }
+  /** it runs and listens to the lab's words */
+  get hears(): boolean {
+    return this.runs && this.told;
+  }
+  get isLearner(): boolean {
+    return this.raft?.role === "learner";
+  }
+  get pid(): number | undefined {
+    return this.service?.pid;
+  }
+
+  /** Its flags when it was started; undefined when none runs. */
+  get settings(): ReadonlyMap<string, string> | undefined {
+    return this.runs ? this.launch?.settings : undefined;
+  }
+
+  /** Of the etcd that was started last, or why there are none to speak of. */
+  get certificates(): CertificateFiles | string {
+    return certificateFiles(this.launch?.settings ?? new Map(), this.options.files);
+  }
+
+  /** The same object as long as nothing about it is new. */
+  get impossibleFaults(): ImpossibleFaults {
+    const { runs, noCertificate } = this;
+    const deaf = this.state === "running" && !this.told;
+    const key = `${deaf} ${runs} ${noCertificate}`;
+    if (this.impossible?.key !== key) this.impossible = { key, faults: impossibleFaults({ platform: process.platform, runs, deaf, noCertificate }) };
+    return this.impossible.faults;
+  }
+
+  view(): Omit<MemberView, "host" | "spare" | "clientUrl" | "peerUrl"> {
+    return {
+      id: this.id,
+      clusterId: this.clusterId,
+      process: this.state,
+      processSince: this.stateSince,
+      pid: this.pid ?? null,
+      failure: this.failure,
+      raft: this.raft,
+      impossible: this.impossibleFaults,
+      ...(this.expired > 0 && { expired: this.expired }),
+    };
+  }
+
+  processes(): readonly ProcessRow[] {
+    const { pid, launch } = this;
+    if (pid === undefined || launch === undefined) return [];
+    const { settings: _, ...row } = launch;
+    return [{ pid, state: this.state === "paused" ? "T" : "Sl", ...row }];
+  }
+
+  /** This process is the member from now on. */
+  adopt(service: EtcdService, launch: Launch): void {
+    this.service = service;
+    this.launch = { ...launch, startedAt: this.options.clock.now() };
+    this.failure = "";
+    this.told = false;
+    this.noCertificate = this.whyNoCertificate();
+    this.turn("starting");
+    void service.ready.then(() => {
+      if (this.service === service && this.state === "starting") this.turn("running");
+    });
+    void service.ended.then((end) => {
+      if (this.service !== service) return;
+      this.service = undefined;
+      this.sawEnd(end);
+    });
+  }
+
+  /** Any word came on its channel. */
+  heard(): void {
+    this.told = true;
+  }
+
+  hello(id: string, clusterId: string): void {
+    this.id = id;
+    this.clusterId = clusterId;
+    this.told = true;
+    this.options.onChange();
+  }
+
+  observed(raft: RaftView): void {
+    this.raft = raft;
+  }
+
+  observedExpired(certificates: number): void {
+    if (certificates === this.expired) return;
+    this.expired = certificates;
+    this.options.onChange();
+  }
+
+  send(word: LabWord): void {
+    this.service?.send(word);
+  }
+
+  /** @returns false when none runs */
+  signal(signal: NodeJS.Signals): boolean {
+    if (this.service?.signal(signal) !== true) return false;
+    if (signal === "SIGSTOP") this.turn("paused");
+    if (signal === "SIGCONT" && this.state === "paused") this.turn("running");
+    return true;
+  }
+
+  /** @param graceMs how long it may take; 0 kills at once */
+  async end(graceMs: number): Promise<void> {
+    const { service } = this;
+    service?.stop(graceMs);
+    await service?.ended;
+  }
+
+  private whyNoCertificate(): string {
+    const { certificates } = this;
+    return typeof certificates === "string" ? certificates : "";
+  }
+
+  private sawEnd(end: ServiceEnd): void {
+    if (end.signal === "SIGKILL") {
+      this.failure = end.overdue === true ? "it had not ended in time when it was asked to" : "";
+      this.turn("killed");
+    } else if (end.failure === "" && (end.code === 0 || end.signal === "SIGTERM" || end.signal === "SIGINT")) this.turn("stopped");
+    else {
+      this.failure = end.failure !== "" ? end.failure : reasonIn(this.options.lastLine());
+      this.turn("failed");
+    }
+  }
+
+  private turn(state: ProcessState): void {
+    if (state === this.state) return;
+    this.state = state;
+    this.stateSince = this.options.clock.now();
+    this.options.onProcess(state, this.failure);
+    this.options.onChange();
+  }
+}
