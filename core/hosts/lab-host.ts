@@ -16,6 +16,7 @@ import { EtcdProxy, isProxy, proxyPort } from "./member/etcd-proxy.ts";
 import { EtcdService } from "./member/etcd-service.ts";
 import { healthy } from "./member/health-probe.ts";
 import { HostMember } from "./member/host-member.ts";
+import { areMembers, listenedPorts } from "./member/listened-ports.ts";
 import { accessOf, type ClientAccess, dialerOf } from "./host-access.ts";
 import { furnishHost, type HostPlan } from "./host-files.ts";
 import { HostScripts } from "./units/host-scripts.ts";
@@ -205,7 +206,7 @@ export class LabHostMachine implements ShellHost {
 
   signal(pid: number, signal: NodeJS.Signals): boolean {
     if (pid === this.member.pid) return this.member.signal(signal);
-    return this.apiservers.signal(pid, signal) ?? this.scripts.signal(pid, signal) ?? false;
+    return this.member.neighbour(pid)?.signal(signal) ?? this.apiservers.signal(pid, signal) ?? this.scripts.signal(pid, signal) ?? false;
   }
 
   processes(): readonly ProcessRow[] {
@@ -382,7 +383,8 @@ export class LabHostMachine implements ShellHost {
       addressBook: this.addressBook,
       clock: this.options.clock,
       startProgram: (...start) => this.starter.inContainer(...start),
-      onLine: (container, text) => {
+      onLine: (container, text, pid) => {
+        if (this.member.neighbour(pid) !== undefined) return;
         if (container === "etcd") this.memberLog.add("etcd.service", this.member.pid ?? 0, text);
         else if (this.parts.hear(container, text)) this.options.onChange();
       },
@@ -427,10 +429,11 @@ export class LabHostMachine implements ShellHost {
         () => new EtcdProxy({ program, args, environment, cwd, tree, addresses, clock, spawnMember, onOutput }),
       );
     }
-    // a second etcd on a host fails by itself, on its port; the first stays the one that the lab shows
-    const settings = this.member.runs ? undefined : this.settingsFor(command, environment, cwd, tree);
-    if (settings !== undefined) this.way = accessOf(options.own, settings, this.files);
-    const service = new EtcdService({
+    const settings = this.settingsFor(command, environment, cwd, tree);
+    const ports = listenedPorts(settings, options.own);
+    const isMember = this.wouldBeMember(ports, settings.has("listen-client-urls"));
+    if (isMember) this.way = accessOf(options.own, settings, this.files);
+    const service: EtcdService = new EtcdService({
       name: command[0] ?? "etcd",
       program: options.etcdProgram,
       args,
@@ -440,17 +443,30 @@ export class LabHostMachine implements ShellHost {
       user,
       addresses: options.addresses,
       isHealthy: (timeoutMs) => this.isHealthy(timeoutMs),
-      configCopy: join(options.folder, "run", `${this.name}.etcd.conf.yml`),
+      configCopy: join(options.folder, "run", `${this.name}.etcd${isMember ? "" : `.${ports[0] ?? 0}`}.conf.yml`),
       clock: options.clock,
       spawnMember: options.spawnMember,
       onWord: (word) => {
-        this.member.heard();
-        options.onWord(word);
+        if (this.member.heard(service)) options.onWord(word);
       },
       onOutput,
     });
-    const ports = [options.own.clientPort, options.own.peerPort];
-    if (settings !== undefined) this.member.adopt(service, { command: command.join(" "), environment, user: user.name, ports, settings });
+    this.member.add(service, { command: command.join(" "), environment, user: user.name, ports, settings, startedAt: options.clock.now() });
+    if (isMember) this.member.adopt(service);
     return service;
+  }
+
+  /**
+   * The lab shows one etcd of a host: that on the host's own ports, or else the first, unless unit or manifest name one on those ports.
+   * @param areNamed they are not only the defaults, which `etcd --version` has too
+   */
+  private wouldBeMember(ports: readonly number[], areNamed: boolean): boolean {
+    const { own } = this.options;
+    const taken = this.member.ports;
+    // a second one on the same ports fails by itself
+    if (areMembers(ports, own)) return taken === undefined || (areNamed && !areMembers(taken, own));
+    if (taken !== undefined) return false;
+    const planned = this.unitSettings();
+    return planned.size === 0 || !areMembers(listenedPorts(planned, own), own);
   }
 }

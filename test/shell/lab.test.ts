@@ -10,6 +10,8 @@ import type { LabState, MemberView, TimelineEvent } from "../../core/lab/contrac
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/ground/platform/node/clock.ts";
 import { labPrograms } from "../../core/hosts/shell/programs.ts";
+import { runScript } from "../../core/hosts/shell/script-runner.ts";
+import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
 import { missing, needs } from "./quorum-lab.ts";
 
 const WAIT = { timeout: 40_000, interval: 50 };
@@ -171,5 +173,27 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     await expect
       .poll(why, WAIT)
       .toEqual([`campaign: asks for votes: ${old.host} has told it to`, expect.stringMatching(/^hands-over: hands leadership to /), "stopping: stops"]);
+  });
+
+  it("goes on showing a host's member while another etcd runs beside it, whichever of them started first", async () => {
+    const host = lab.machine("m1");
+    const typed = async (script: string): Promise<string> => {
+      const terminal = new CapturingTerminal();
+      await runScript(script, { world: lab.world, host, terminal }, new AbortController().signal);
+      return terminal.stdout.toString();
+    };
+    const { id, clusterId } = host.view();
+    await host.stopMember();
+    await typed(`systemd-run --unit side etcd --name side --data-dir /tmp/side --listen-client-urls http://127.0.0.1:2479 --advertise-client-urls http://127.0.0.1:2479 \\
+      --listen-peer-urls http://127.0.0.1:2480 --initial-advertise-peer-urls http://127.0.0.1:2480 --initial-cluster side=http://127.0.0.1:2480`);
+    await expect.poll(() => typed("etcdctl --endpoints 127.0.0.1:2479 put a b"), WAIT).toBe("OK\n");
+    expect(host.view()).toMatchObject({ id, clusterId, process: "stopped" });
+    await host.startMember();
+    expect(await typed("ss -ltn | grep -o ':2[34][0-9]* ' | sort | xargs")).toBe(":2379 :2380 :2479 :2480\n");
+    expect(await typed("systemctl restart side; pkill -f 'name side'; while pgrep -f 'name [s]ide' > /dev/null; do sleep 0.1; done; pgrep -xc etcd")).toBe(
+      "1\n",
+    );
+    expect(host.view()).toMatchObject({ id, clusterId, process: "running" });
+    expect(await lab.waitForLeader(40_000)).toBe(true);
   });
 });

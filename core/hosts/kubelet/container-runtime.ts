@@ -85,7 +85,7 @@ export interface RuntimeOptions {
   readonly clock: Clock;
   readonly startProgram: StartInContainer;
   /** a line of a container's log */
-  readonly onLine: (container: string, text: string) => void;
+  readonly onLine: (container: string, text: string, pid: number | undefined) => void;
   /** a container has begun or ended, or a pod is no longer wanted */
   readonly onChange?: () => void;
 }
@@ -183,7 +183,9 @@ export class ContainerRuntime {
         ),
       );
     }
-    const log = new ContainerLog(tree.real(logPath), clock, (text) => this.options.onLine(spec.name, text));
+    // a line may come before the start has returned
+    const started: { pid?: number | undefined } = {};
+    const log = new ContainerLog(tree.real(logPath), clock, (text) => this.options.onLine(spec.name, text, started.pid));
     const startedAt = clock.now();
     const running = pretended
       ? new PretendedProcess()
@@ -191,6 +193,7 @@ export class ContainerRuntime {
           log.take(Buffer.from(own.shownText(data.toString("utf8"))), stream),
         );
     if (running === undefined) throw failed(new StartError("RunContainerError", `failed to create containerd task: ${program} cannot be started here`));
+    started.pid = running.pid;
     if (pretended) log.add("stdout", `lab: there is no image ${image.name} here: this container is pretended, nothing runs in it`);
     let sawEnd: () => void;
     const ended = new Promise<void>((resolve) => (sawEnd = resolve));

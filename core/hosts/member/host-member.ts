@@ -1,4 +1,4 @@
-/** What is known of a host's member: of the process that runs or ran last, and what it has told on its channel. */
+/** What is known of a host's member: of the process that runs or ran last, and what it has told on its channel. Of any other etcd there, only that it runs. */
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { LabWord } from "../../ground/probe/channel.ts";
 import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../../lab/contract/state.ts";
@@ -19,7 +19,7 @@ interface HostMemberOptions {
   readonly onProcess: (state: ProcessState, text: string) => void;
 }
 
-interface Launch extends Pick<ProcessRow, "command" | "environment" | "user" | "ports"> {
+interface Launch extends Pick<Required<ProcessRow>, "command" | "environment" | "user" | "ports" | "startedAt"> {
   /** its flags, as command line, environment and file say them, with paths as the host sees them */
   readonly settings: ReadonlyMap<string, string>;
 }
@@ -29,7 +29,11 @@ export class HostMember {
   id = "";
   private clusterId = "";
   private service: EtcdService | undefined;
-  private launch: (Launch & { readonly startedAt: number }) | undefined;
+  /** the same, and still when it has ended: its last words may come later */
+  private adopted: EtcdService | undefined;
+  private launch: Launch | undefined;
+  /** every etcd that runs here, the member too */
+  private readonly running = new Map<EtcdService, Launch>();
   private state: ProcessState = "stopped";
   private stateSince: number;
   private failure = "";
@@ -61,6 +65,11 @@ export class HostMember {
   }
   get pid(): number | undefined {
     return this.service?.pid;
+  }
+
+  /** undefined when none runs */
+  get ports(): readonly number[] | undefined {
+    return this.runs ? this.launch?.ports : undefined;
   }
 
   /** Its flags when it was started; undefined when none runs. */
@@ -97,16 +106,26 @@ export class HostMember {
   }
 
   processes(): readonly ProcessRow[] {
-    const { pid, launch } = this;
-    if (pid === undefined || launch === undefined) return [];
-    const { settings: _, ...row } = launch;
-    return [{ pid, state: this.state === "paused" ? "T" : "Sl", ...row }];
+    return [...this.running].flatMap(([service, { settings: _, ...row }]) =>
+      service.pid === undefined ? [] : [{ pid: service.pid, state: service === this.service && this.state === "paused" ? "T" : "Sl", ...row }],
+    );
   }
 
-  /** This process is the member from now on. */
-  adopt(service: EtcdService, launch: Launch): void {
-    this.service = service;
-    this.launch = { ...launch, startedAt: this.options.clock.now() };
+  /** The etcd of this number, unless it is the member. */
+  neighbour(pid: number | undefined): EtcdService | undefined {
+    return [...this.running.keys()].find((service) => service !== this.service && service.pid === pid);
+  }
+
+  /** An etcd has been started here. */
+  add(service: EtcdService, launch: Launch): void {
+    this.running.set(service, launch);
+    void service.ended.then(() => this.running.delete(service));
+  }
+
+  /** This one is the member from now on. */
+  adopt(service: EtcdService): void {
+    this.service = this.adopted = service;
+    this.launch = this.running.get(service);
     this.failure = "";
     this.told = false;
     this.noCertificate = this.whyNoCertificate();
@@ -121,9 +140,11 @@ export class HostMember {
     });
   }
 
-  /** Any word came on its channel. */
-  heard(): void {
+  /** A word came on the channel of this one. @returns whether it is the member's */
+  heard(service: EtcdService): boolean {
+    if (service !== this.adopted) return false;
     this.told = true;
+    return true;
   }
 
   hello(id: string, clusterId: string): void {
@@ -155,11 +176,11 @@ export class HostMember {
     return true;
   }
 
-  /** @param graceMs how long it may take; 0 kills at once */
+  /** Its neighbours too. @param graceMs how long each may take; 0 kills at once */
   async end(graceMs: number): Promise<void> {
-    const { service } = this;
-    service?.stop(graceMs);
-    await service?.ended;
+    const services = [...this.running.keys()];
+    for (const service of services) service.stop(graceMs);
+    await Promise.all(services.map(({ ended }) => ended));
   }
 
   private whyNoCertificate(): string {
