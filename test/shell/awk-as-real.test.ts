@@ -13,6 +13,9 @@ import { runInFolder } from "./program-in-folder.ts";
 const ENV = { LC_ALL: "C.UTF-8", TZ: "UTC", PATH: process.env.PATH ?? "" };
 const missing = spawnSync("awk", ["BEGIN { exit }"]).error !== undefined;
 
+const GAWK = process.env["PEER_GAWK"] ?? "gawk";
+const hasGawk = spawnSync(GAWK, ["BEGIN { exit }"]).error === undefined;
+
 interface Result {
   readonly out: string;
   readonly code: number | null;
@@ -39,9 +42,9 @@ describe.skipIf(missing)(`awk does as the machine's${missing ? ", which is not i
     return { ...result, files };
   }
 
-  const theirs = ({ words, input = "" }: AwkCase): Promise<Result> =>
+  const theirs = ({ words, input = "" }: AwkCase, program = "awk"): Promise<Result> =>
     inFolder((cwd) => {
-      const { stdout, status } = spawnSync("awk", words, { cwd, env: ENV, input });
+      const { stdout, status } = spawnSync(program, words, { cwd, env: ENV, input });
       return Promise.resolve({ out: stdout.toString(), code: status });
     });
   const ours = ({ words, input = "" }: AwkCase): Promise<Result> =>
@@ -50,7 +53,13 @@ describe.skipIf(missing)(`awk does as the machine's${missing ? ", which is not i
       return { out: out.toString(), code };
     });
 
-  for (const one of [...FIELD_CASES, ...LANGUAGE_CASES, ...SCRIPT_CASES]) {
+  const cases = [...FIELD_CASES, ...LANGUAGE_CASES, ...SCRIPT_CASES];
+  it.skipIf(!hasGawk)("what is called right where mawk is not is what gawk prints (needs gawk, or PEER_GAWK)", async () => {
+    for (const one of cases)
+      if (one.right !== undefined && one.right.why !== "undefined") expect.soft((await theirs(one, GAWK)).out, one.words.join(" ")).toBe(one.right.out);
+  });
+
+  for (const one of cases) {
     const { words, input, right } = one;
     const name = `${words.join(" ")}${input === undefined ? "" : ` < ${JSON.stringify(input)}`}`.replaceAll("\n", "\\n").slice(0, 200);
     it(right === undefined ? name : `${name} (${right.why})`, async () => {

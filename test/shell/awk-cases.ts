@@ -4,8 +4,8 @@ export interface AwkCase {
   /** what stands behind `awk` */
   readonly words: readonly string[];
   readonly input?: string;
-  /** The machine's awk is mawk, which here is `older` than POSIX or a `bug` of it is known: then this is the right output. */
-  readonly right?: { readonly why: "older" | "bug" | "bytes" | "gawk"; readonly out: string };
+  /** The machine's awk is mawk, which here is `older` than POSIX or a `bug` of it is known: then this is the right output, and gawk's. Of what POSIX leaves `undefined` it is only ours. */
+  readonly right?: { readonly why: "older" | "bug" | "bytes" | "gawk" | "undefined"; readonly out: string };
 }
 
 export const FILES: Readonly<Record<string, string>> = {
@@ -231,7 +231,7 @@ export const FIELD_CASES: readonly AwkCase[] = [
     "{ print -$1, +$1, !$1 }",
   ),
   ...each(["-v", "RS="], ["paragraphs"], '{ print NR ": " $0 }', "{ print NF, $2 }", "/down/", 'BEGIN { FS = "\\n" } { print $1 " | " $2 }'),
-  { words: ["-vRS=", "-F: *", "{ print NF, $4 }", "paragraphs"], right: { why: "older", out: "4 up\n6 down\n4 up\n" } },
+  { words: ["-vRS=", "-F: *", "{ print NF, $4 }", "paragraphs"] },
   { words: ["-vRS=", "-F:", "{ print NF, $4 }", "paragraphs"], right: { why: "older", out: "4  up\n6  down\n4  up\n" } },
   ...each(["-v", "RS=;"], [], "{ print NR, $0 }").map((one) => ({ ...one, input: "a b;c;;d\n" })),
   ...each([], [], 'BEGIN { RS = "[0-9]+" } { print NR, $0 }', 'BEGIN { RS = "ab|b" } { printf "<%s>", $0 }', 'BEGIN { RS = "x"; ORS = "y" } 1').map((one) => ({

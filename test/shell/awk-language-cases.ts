@@ -33,7 +33,7 @@ export const LANGUAGE_CASES: readonly AwkCase[] = [
   differs("older", 'printf "%d %d %x\\n", 2 ^ 53, -2 ^ 40, 2 ^ 40', "9007199254740992 -1099511627776 10000000000\n"),
   differs("older", 'print "0x1A" + 0, "nancy" + 0, "info" + 0', "0 0 0\n"),
   differs("bug", 'CONVFMT = "%d"; a[12.7] = 1; for (k in a) print k', "12\n"),
-  differs("bug", '"echo a" | getline; "echo b" | getline x; print NR', "2\n"),
+  ...begin('"echo a" | getline; "echo b" | getline x; print NR'),
   // printf
   ...begin(
     'printf "%d|%5d|%-5d|%05d|%+d|% d|%i\\n", 42, 42, 42, 42, 42, 42, 42.9',
@@ -76,7 +76,7 @@ export const LANGUAGE_CASES: readonly AwkCase[] = [
     'print "A" < "a", "a" < "B", "" < "a", "10" + 0 > "9" + 0',
     "print substr(12345, 2, 3), index(12345, 34), length(0.1 + 0.2)",
   ),
-  differs("bug", 'print substr("hello", 0, 2) "|" substr("hello", -1, 3) "|" substr("hello", 0)', "h|h|hello\n"),
+  differs("bug", 'print substr("hello", 0, 2) "|" substr("hello", -1, 3) "|" substr("hello", 0)', "he|hel|hello\n"),
   differs("bytes", 'print length("é日本"), toupper("é"), index("éa", "a"), substr("naïve", 3, 2)', "3 É 2 ïv\n"),
   differs("bytes", 'printf "%5s|%-5s|%.1s|%c|\\n", "é", "é", "éa", "日本"', "    é|é    |é|日|\n"),
   differs("bytes", 's = "日本語"; gsub(/./, "<&>", s); print s; print match("xé日", /[^x]+/), RLENGTH', "<日><本><語>\n2 2\n"),
@@ -95,8 +95,9 @@ export const LANGUAGE_CASES: readonly AwkCase[] = [
   ),
   differs("older", 'print "aaa" ~ /^a{3}$/, "aa" ~ /^a{3,}$/, "ab12" ~ /^[a-z]{1,2}[0-9]{2}$/, "a{" ~ /a{/', "1 0 1 1\n"),
   differs("older", 's = "2026-01-02"; sub(/^[0-9]{4}-/, "", s); print s', "01-02\n"),
-  differs("older", '$0 = "a"; print ($2 == 0), ($2 == ""), NF', "1 1 1\n"),
-  differs("older", 'print "*a" ~ /^*a/, "+" ~ /+/, "a" ~ /()a/, "b" ~ /(a|)b/', "1 1 1 1\n"),
+  ...begin('$0 = "a"; print ($2 == 0), ($2 == ""), NF'),
+  differs("older", 'print "a" ~ /()a/, "b" ~ /(a|)b/', "1 1\n"),
+  differs("undefined", 'print "*a" ~ /^*a/, "+" ~ /+/', "1 1\n"),
   // control flow
   ...begin(
     "for (i = 0; i < 5; i++) { if (i == 1) continue; if (i == 3) break; print i }",

@@ -88,10 +88,11 @@ const SPECIAL: Readonly<Record<string, Maker>> = {
       ([text, start, length]) =>
         scope.codes.text(() => {
           const whole = text!.text();
-          const from = Math.trunc(start!.number()) - 1;
+          // a start before the first character costs none of the length: scripts have `substr($0, 0, 8)`
+          const from = Math.max(0, Math.trunc(start!.number()) - 1);
           const to = length === undefined ? Infinity : from + Math.trunc(length.number());
           // no number at all is no place
-          return to > from ? characters(whole, Math.max(0, from), Math.max(0, to)) : "";
+          return to > from ? characters(whole, from, to) : "";
         }),
     ),
 

@@ -4,11 +4,11 @@ import { locationOf, partsOf } from "./places.ts";
 import type { RecordReader } from "./record-reader.ts";
 import type { Scope } from "./scope.ts";
 import type { Expression } from "./syntax.ts";
-import { fromOutside, numberOf } from "./values.ts";
+import { fromOutside } from "./values.ts";
 
 export function getlineCode({ from, source, place }: Extract<Expression, { readonly kind: "getline" }>, scope: Scope): Code {
   const { codes, machine } = scope;
-  const { inputs, main, record, variables } = machine;
+  const { inputs, main, record } = machine;
   const reader = (name: string): RecordReader | undefined => {
     if (from === "command") return inputs.command(name);
     try {
@@ -31,7 +31,6 @@ export function getlineCode({ from, source, place }: Extract<Expression, { reado
       const key = to?.key();
       return after(next, (text) => {
         if (text === undefined) return 0;
-        if (from === "command") variables.NR.value = numberOf(variables.NR.value) + 1;
         if (to === undefined) record.text = text;
         else to.set(key!, fromOutside(text));
         return 1;

@@ -58,7 +58,8 @@ export class CurrentRecord {
 
   value(index: number): Value {
     if (index === 0) return fromOutside(this.text);
-    if (index > this.count) return undefined;
+    // text, and not a value that was never set: `$9 == 0` is false on a short line
+    if (index > this.count) return "";
     return this.assigned?.has(index) === true ? this.assigned.get(index) : fromOutside(this.field(index));
   }
 

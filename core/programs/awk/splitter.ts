@@ -41,12 +41,12 @@ function byPattern(pattern: Pattern): Splitter {
 
 const lines: Splitter = (text) => (text === "" ? [] : text.split("\n"));
 
-/** @param paragraphs records are paragraphs: line breaks separate fields as well */
+/** @param paragraphs records are paragraphs: beside a single character, line breaks separate fields as well */
 export function splitterOf(separator: string, patterns: PatternStore, paragraphs: boolean): Splitter {
   if (separator === " ") return words;
   if (separator === "") return (text) => [...text];
   const single = separator.length === 1;
-  if (paragraphs && separator !== "\n") return byPattern(patterns.of(`${single ? separator.replace(/[\\^$.*+?()[{|]/, "\\$&") : `(${separator})`}|\n`));
+  if (paragraphs && single && separator !== "\n") return byPattern(patterns.of(`${separator.replace(/[\\^$.*+?()[{|]/, "\\$&")}|\n`));
   if (separator === "\n") return lines;
   return single ? (text) => (text === "" ? [] : text.split(separator)) : byPattern(patterns.of(separator));
 }

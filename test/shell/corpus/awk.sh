@@ -111,3 +111,5 @@ awk '{print}' none 2> /dev/null; echo "code $?"
 printf '10\n9\n' | awk '$1 > "5" {print "text " $1} $1 > 5 {print "number " $1}'
 ### do, break and continue
 awk 'BEGIN {do {i++; if (i == 2) continue; if (i > 3) break; print i} while (1)}'
+### a field that a line lacks is empty text, and not zero
+printf 'm1 0\nm2\n\nm3 7\n' | awk '$2 == 0 { print "zero", $1 } $2 != 0 { print "other", $1 } $2 == "" { print "none", $1 } $2 + 0 == 0 { n++ } END { print n }'

@@ -70,3 +70,6 @@ printf '%.0f %.0f %.1f %.1f %.0e %.2g %#g\n' 0.5 2.5 1.25 -0.75 2.5 0.125 1; pri
 seq -f '%.0f' 0.5 1 3; seq -f '%g' 999999 1000001; seq -f '%e' -1 0
 ### precision counts bytes
 printf '%.2s|%.3s|%5.1s|💾\n' üö üö ü | od -An -tx1; echo -e '💾\xff' | od -An -tx1
+### a format keeps \c, and its numbers have three digits
+printf 'C:\config\n'; printf 'a\cb%s\n' x; printf '%b|' 'a\cb' z; echo
+printf '\0101\101\n' | od -c; printf '%b\n' '\0101\101'; echo -e '\0101\101'

@@ -101,3 +101,6 @@ for n in 12 x; do
 done
 ### last lines, fields and lists
 printf 'a\nb' > f; while IFS= read -r l || [[ -n $l ]]; do echo "<$l>"; done < f; while read -r -u3 l; do cat < /dev/null; echo $l; done 3< f; printf 'k=v=w\n' | { IFS== read -r k v; echo $v; }; IFS=: read a b <<< 'x:y:'; echo "$b"; read -r a b <<< '  x   y  z  '; echo "<$b>"; IFS=$'\n' read -d '' -ra L < f; echo ${#L[@]}; echo "$(<f)"; readarray -td, A < <(printf a,b); echo ${A[1]}
+### -t 0 asks whether something has come, and takes nothing
+echo x > f; { line=old; read -t 0 line; echo "$? $line"; read line; echo $line; read -t 0; echo $?; } < f
+mkdir d; { until [ -e d/asked ]; do sleep 0.05; done; echo late; } | { read -t 0; echo $?; touch d/asked; until read -t 0; do sleep 0.05; done; cat; }

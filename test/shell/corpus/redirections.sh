@@ -138,3 +138,5 @@ echo "code $?"
 ls missing 1>&log; cat log
 ### an assignment comes before its redirections
 x=$(echo said >&2) 2> log; wc -c < log
+### a wide umask counts for new files only
+echo > old; chmod 644 old; umask 002; echo > a; echo >> b; echo > old; umask 0; echo > c; stat -c '%n %a' a b c old

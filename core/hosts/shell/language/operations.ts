@@ -71,16 +71,17 @@ const ESCAPE = /\\(?:(0[0-7]{0,3}|[1-7][0-7]{0,2})|x([0-9a-fA-F]{1,2})|u([0-9a-f
 
 /**
  * `\n`, `\t`, `\x41`, as `echo -e` and `printf` read them. Bytes above 127 are told as U+DC80 and up, until `bytesOf` writes them.
- * @param stops `\c` ends the text
- * @param zero of numbers, only those that begin with 0 count
+ * @param as in a "format" `\c` is text, and a number has three digits with its 0; in an "argument", as of `%b`, `\c` ends the text; for
+ *   "echo" too, and only numbers that begin with 0 count
  */
-export function escapesRead(text: string, stops = false, zero = false): { readonly text: string; readonly stopped: boolean } {
+export function escapesRead(text: string, as: "format" | "argument" | "echo" = "format"): { readonly text: string; readonly stopped: boolean } {
   if (!text.includes("\\")) return { text, stopped: false };
-  const end = stops ? /(?:^|[^\\])(?:\\\\)*\\c/.exec(text) : null;
+  const end = as !== "format" ? /(?:^|[^\\])(?:\\\\)*\\c/.exec(text) : null;
   const read = end === null ? text : text.slice(0, end.index + end[0].length - 2);
   const made = read.replace(ESCAPE, (whole, octal?: string, hex?: string, short?: string, long?: string, _stop?: string, letter?: string) => {
-    if (octal !== undefined && zero && !octal.startsWith("0")) return whole;
-    if (octal !== undefined) return byte(Number.parseInt(octal, 8) & 0xff);
+    if (octal !== undefined && as === "echo" && !octal.startsWith("0")) return whole;
+    const digits = as === "format" ? 3 : 4;
+    if (octal !== undefined) return byte(Number.parseInt(octal.slice(0, digits), 8) & 0xff) + octal.slice(digits);
     if (hex !== undefined) return byte(Number.parseInt(hex, 16));
     if (short !== undefined || long !== undefined) return String.fromCodePoint(Number.parseInt(short ?? long!, 16));
     return LETTERS[letter ?? ""] ?? whole;

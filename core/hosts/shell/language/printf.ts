@@ -53,9 +53,8 @@ export function printed(format: string, args: readonly string[], zone?: string):
       }
     }
     if (stopped) break;
-    const rest = escapesRead(format.slice(at), true);
-    text += rest.text;
-    if (rest.stopped || next === first) break;
+    text += escapesRead(format.slice(at)).text;
+    if (next === first) break;
   } while (next < args.length);
   return { text, errors };
 }
@@ -82,7 +81,7 @@ function one(letter: string, flags: string, precision: number | undefined, value
     case "s":
       return { text: cut(value ?? ""), number: false };
     case "b": {
-      const read = escapesRead(value ?? "", true);
+      const read = escapesRead(value ?? "", "argument");
       return { text: cut(read.text), number: false, stopped: read.stopped };
     }
     case "q":

@@ -9,7 +9,7 @@ import { ShellError } from "./jumps.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf } from "./syntax.ts";
 import { endlessInput, givenInput, type OpenFile, realFile, socketFile } from "./streams.ts";
-import { openSync, constants, statSync } from "../../../ground/platform/rights/fs.ts";
+import { chmodSync, constants, existsSync, openSync, statSync } from "../../../ground/platform/rights/fs.ts";
 
 const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_TRUNC, O_APPEND } = constants;
 
@@ -116,7 +116,12 @@ export class Redirections {
       const path = this.host.files.real(name, cwd);
       const before = operator === ">" && options.has("noclobber") ? statSync(path, { throwIfNoEntry: false }) : undefined;
       if (before?.isFile() === true) throw new ShellError(`${name}: cannot overwrite existing file`);
-      return realFile(openSync(path, flags, 0o666 & ~umask), (flags & O_WRONLY) === 0, flags !== O_RDONLY);
+      const mode = 0o666 & ~umask;
+      // the lab's own process has a mask too, which keeps others from writing
+      const isWider = (mode & 0o022) !== 0 && flags !== O_RDONLY && !existsSync(path);
+      const file = openSync(path, flags, mode);
+      if (isWider) chmodSync(path, mode);
+      return realFile(file, (flags & O_WRONLY) === 0, flags !== O_RDONLY);
     } catch (error) {
       if (error instanceof ShellError) throw error;
       throw new ShellError(`${name}: ${fileError(error)}`);

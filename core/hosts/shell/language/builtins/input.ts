@@ -104,6 +104,7 @@ async function read({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   const number = Number(flags["u"] ?? 0);
   const file = shell.descriptors.get(number);
   if (file?.input === undefined) return fail(noInput(flags["u"]));
+  if (flags["t"] !== undefined && Number(flags["t"]) === 0) return (await hasInput(file, shell.process)) ? 0 : 1;
   if (flags["p"] !== undefined && file.input.isTerminal) shell.say(2, flags["p"]);
   const count = Number(flags["N"] ?? flags["n"] ?? Infinity);
   const end = flags["N"] !== undefined ? -1 : flags["d"] === undefined ? NEWLINE : flags["d"] === "" ? 0 : Buffer.from(flags["d"])[0]!;
@@ -124,6 +125,15 @@ async function read({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   const fields = names.length === 0 || flags["N"] !== undefined ? [line.replaceAll(MARK, "")] : fieldsOf(line, separators, names.length);
   for (const [at, name] of (names.length === 0 ? ["REPLY"] : names).entries()) assign(shell, ...(await run.words.element(name)), fields[at] ?? "");
   return status;
+}
+
+/** `read -t 0`: whether a read would end at once, as it also does at the input's end. What is there stays there. */
+async function hasInput(file: OpenFile, process: Process): Promise<boolean> {
+  const over = new AbortController();
+  void pause(1, process.signal).then(() => over.abort());
+  const chunk = await process.read(file, over.signal).catch(() => undefined);
+  if (chunk !== undefined) file.unread(chunk);
+  return chunk !== undefined || !over.signal.aborted;
 }
 
 async function timedLine(

@@ -18,7 +18,7 @@ function echo({ argv, shell, out }: BuiltinCall): number {
   const text = argv.slice(at).join(" ");
   if (!reads) out(ends ? `${text}\n` : text);
   else {
-    const read = escapesRead(text, true, true);
+    const read = escapesRead(text, "echo");
     out(bytesOf(`${read.text}${ends && !read.stopped ? "\n" : ""}`));
   }
   return 0;
