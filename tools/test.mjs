@@ -153,7 +153,7 @@ const BY_THE_CLOCK = "test/simulation/limit.test.ts";
 const farUnits = ["electron/", "test/house/", "test/fuzz", BY_THE_CLOCK];
 
 /** Two of each scene. By number and not by time: a slow machine would hardly get beyond those that once failed. */
-const FRESH_SEEDS = "30";
+const FRESH_SEEDS = "32";
 
 /** Long forms, which .ci/run and `npm test -- peers` have. */
 const WITHOUT_LONG_FORMS = ["kubeadm-external", "own-kubectl"].flatMap((name) => ["--exclude", `test/kube/${name}.test.ts`]);

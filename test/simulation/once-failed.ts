@@ -10,4 +10,6 @@ export const onceFailed: readonly { readonly scene: string; readonly seed: numbe
   { scene: "users-and-roles", seed: 2_612_261_455 },
   // entries were acknowledged that a killed member had not synced
   { scene: "killed-then-power-cut", seed: 4 },
+  // a member's own snapshot was recorded behind the leader's, and it never started again
+  { scene: "chance", seed: 1_229_102_910 },
 ];

@@ -6,9 +6,12 @@ import { nodeClock } from "../../ground/platform/node/clock.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
 import { seededRandom } from "../../ground/platform/random.ts";
 import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
+import { ConfState, Entry } from "../../ground/proto/gen/raftpb.ts";
 import { openBackend } from "../backend/open-backend.ts";
+import { Wal } from "../wal/wal.ts";
+import { CONSISTENT_INDEX_KEY } from "./database-marks.ts";
 import { silentLog } from "./log.ts";
-import { openFiles } from "./member-files.ts";
+import { openFiles, openWal } from "./member-files.ts";
 
 it("a data-dir that cannot be had is told in etcd's words", async () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-files-"));
@@ -42,4 +45,19 @@ it("a database that a killed member had only just put in place is still there af
     disk.crash();
     expect((await open()).backend.get("meta", key)?.toString()).toBe("successor");
   }
+});
+
+it("a log in which an earlier release recorded the member's own snapshot behind the leader's is read from the leader's", async () => {
+  const disk = new SimulatedDisk(seededRandom(1));
+  await disk.makeDirectory("/d/member/snap");
+  const backend = await openBackend(disk, nodeClock, "/d/member/snap/db");
+  backend.put("meta", CONSISTENT_INDEX_KEY, Buffer.from([0, 0, 0, 0, 0, 0, 0, 213]));
+  await backend.close();
+  const wal = await Wal.create(disk, "/d/member/wal", undefined);
+  for (const index of [213, 160]) await wal.saveSnapshot({ index, term: 2, confState: ConfState.create({ voters: [1n] }) });
+  await wal.save({ term: 2, vote: 0n, commit: 213 }, [Entry.create({ index: 214, term: 2 })]);
+  await wal.close();
+  const { snapshot } = await openFiles(disk, nodeClock, { version: "3.7.4", dataDir: "/d", walDir: undefined, backend: {}, stop: undefined }, silentLog);
+  const { contents } = await openWal(disk, "/d/member/wal", snapshot, {}, silentLog);
+  expect([snapshot?.metadata.index, contents.entries.map(({ index }) => index)]).toEqual([213, [214]]);
 });

@@ -14,7 +14,7 @@ import { Snapshot } from "../../ground/proto/gen/raftpb.ts";
 import type { Snapshot as WalSnapshot } from "../../ground/proto/gen/walpb.ts";
 import { Snapshotter } from "../snap/snapshotter.ts";
 import { SnapError } from "../snap/snap-error.ts";
-import { type WalContents, validSnapshotEntries, walExists } from "../wal/read-records.ts";
+import { furthestSnapshot, type WalContents, validSnapshotEntries, walExists } from "../wal/read-records.ts";
 import { repairWal } from "../wal/repair.ts";
 import { Wal, type WalOptions } from "../wal/wal.ts";
 import { WalError } from "../wal/wal-error.ts";
@@ -144,7 +144,7 @@ async function newestSnapshot(snapshotter: Snapshotter, recorded: readonly WalSn
       log.info("recovered v2 store from snapshot", { "snapshot-index": filed.metadata.index, "snapshot-size": `${filed.data?.length ?? 0} B` });
     return filed;
   }
-  const { index = 0, term = 0, confState } = recorded.at(-1) ?? {};
+  const { index = 0, term = 0, confState } = furthestSnapshot(recorded) ?? {};
   // a record of 3.4 does not tell who belonged
   if (index === 0 || confState === undefined) return filed;
   log.info("constructed a snapshot from WAL record", { "snapshot-index": index, "walSnaps-count": recorded.length });

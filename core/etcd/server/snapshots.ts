@@ -56,6 +56,8 @@ const WAITING_MAX = 16;
 export class Snapshots {
   private diskIndex: number;
   private memoryIndex: number;
+  /** of the last one from a leader, from before its record is written */
+  private receivedIndex = 0;
   private saving: Promise<void> | undefined;
   /** the next one is due whatever the count says */
   private forced = false;
@@ -147,6 +149,7 @@ export class Snapshots {
   async saveReceived(snapshot: Snapshot): Promise<void> {
     const { snapshotter, wal } = this.parts;
     const { index, term, confState } = snapshot.metadata;
+    this.receivedIndex = index;
     await snapshotter.save(snapshot);
     await wal.saveSnapshot({ index, term, confState });
   }
@@ -244,6 +247,8 @@ export class Snapshots {
     await state.backend.commit();
     if (index <= this.diskIndex) return;
     await snapshotter.save(Snapshot.create({ data, metadata: { confState, index, term } }));
+    // etcd 3.7 goes on from the last record, and the entries between this one and the leader's are in no log
+    if (index <= this.receivedIndex) return;
     await wal.saveSnapshot({ index, term, confState });
     if (index <= this.diskIndex) return;
     this.diskIndex = index;

@@ -193,6 +193,11 @@ export async function validSnapshotEntries(disk: Disk, directory: string): Promi
   });
 }
 
+/** The furthest. It is the last one, too, but in logs where an earlier release wrote a member's own snapshot behind the leader's. */
+export function furthestSnapshot(recorded: readonly Snapshot[]): Snapshot | undefined {
+  return recorded.toSorted((one, other) => one.index - other.index).at(-1);
+}
+
 /**
  * Reads through the log without keeping it, and returns its last hard state.
  * @throws WalError also wal.snapshot_not_found

@@ -6,7 +6,7 @@ import type { Backend } from "../../etcd/backend/backend.ts";
 import { readStorageVersion, saveStorageVersion } from "../../etcd/membership/cluster-records.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
 import { knowsSchemaOf, versionIn } from "../../ground/platform/etcd-versions.ts";
-import { readWal, validSnapshotEntries } from "../../etcd/wal/read-records.ts";
+import { furthestSnapshot, readWal, validSnapshotEntries } from "../../etcd/wal/read-records.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
@@ -63,7 +63,7 @@ async function neededByLog(dataDir: string): Promise<Version | undefined> {
     (message) => `failed to get the lastest snapshot: ${message}`,
   );
   const { entries } = await reported(
-    () => readWal(nodeDisk, walOf(dataDir), recorded.at(-1) ?? { index: 0, term: 0 }),
+    () => readWal(nodeDisk, walOf(dataDir), furthestSnapshot(recorded) ?? { index: 0, term: 0 }),
     (message) => `failed to read wal: ${message}`,
   );
   let needed: Version | undefined;
