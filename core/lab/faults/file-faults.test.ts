@@ -30,10 +30,12 @@ beforeEach(() => {
     name: "m1",
     files,
     dataDirectory: () => DATA,
-    get memberRuns() {
-      return running.yes;
+    member: {
+      get runs() {
+        return running.yes;
+      },
+      certificates: "this member has no certificate: the lab runs without TLS",
     },
-    certificates: "this member has no certificate: the lab runs without TLS",
   } as Partial<LabHostMachine> as LabHostMachine;
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
@@ -129,7 +131,7 @@ describe("faults of files", () => {
       host.files,
     );
     expect(found).toEqual({ certificates: [PKI.serverCert, PKI.peerCert], authority: PKI.ca, authorityKey: PKI.caKey });
-    const secure = { name: "m1", files: host.files, certificates: found } as unknown as LabHostMachine;
+    const secure = { name: "m1", files: host.files, member: { certificates: found } } as unknown as LabHostMachine;
     const read = (path: string): Buffer => readFileSync(host.files.real(path));
     const before = [read(PKI.serverCert), read(PKI.peerCert)];
     const made = new FileFaults(folder, () => Date.now());
