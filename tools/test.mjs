@@ -4,15 +4,14 @@
  * A skipped test is told by name. The last line is always `N passed, N failed, N skipped`.
  *
  * A whole run has two lanes side by side, each of which takes the next part when it has done one: parts that wait for processes
- * leave time to those that compute. A third has the parts that only compute and heed no clock, at a low priority: they take what both
- * leave. Each part's output is printed when it ends.
+ * leave time to those that compute, and the static checks take what both leave. Each part's output is printed when it ends.
  *
  * A few files that failed while the other lane kept the machine busy are run once more by themselves: it is told which failures
  * did not come again. They stay failures.
  */
 import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statfsSync } from "node:fs";
-import { constants, getPriority, setPriority } from "node:os";
+import { constants, setPriority } from "node:os";
 import { delimiter, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { Outcome, readReport } from "./test-outcome.mjs";
@@ -65,13 +64,11 @@ function bin(name, from = name) {
   return join(folder, typeof bin === "string" ? bin : bin[name]);
 }
 
-const { PRIORITY_BELOW_NORMAL, PRIORITY_LOW } = constants.priority;
-
-/** `priority`: its children have it too; absent: ours */
-function run(command, args, { quiet = false, priority } = {}) {
+/** `yielding`: it runs when nothing else wants a core */
+function run(command, args, { quiet = false, yielding = false } = {}) {
   return new Promise((resolve) => {
     const child = spawn(command, args, { cwd: project, env, stdio: quiet ? ["ignore", "pipe", "pipe"] : ["ignore", "inherit", "inherit"] });
-    if (priority !== undefined && child.pid !== undefined) setPriority(child.pid, Math.max(priority, getPriority()));
+    if (yielding && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_LOW);
     let output = "";
     for (const stream of quiet ? [child.stdout, child.stderr] : []) {
       stream.setEncoding("utf8");
@@ -91,14 +88,14 @@ function stopwatch() {
 /** A check that has only one outcome: that of a script for node. */
 async function check(name, args, yielding = false) {
   const seconds = stopwatch();
-  const { code, output } = await run(process.execPath, [...NODE_FLAGS, ...args], { quiet: true, ...(yielding && { priority: PRIORITY_LOW }) });
+  const { code, output } = await run(process.execPath, [...NODE_FLAGS, ...args], { quiet: true, yielding });
   outcome.add(name, code === 0 ? { passed: 1 } : { failed: [{ name: `ended with ${code}`, why: output.trim().split("\n").slice(-4).join("\n    ") }] });
   console.log(`${code === 0 ? "ok  " : "FAIL"} ${name} (${seconds()} s)`);
   if (code !== 0) console.log(output);
 }
 
 /** @returns what each test file came to */
-async function runFiles(name, paths, extra, beside, priority) {
+async function runFiles(name, paths, extra, beside) {
   mkdirSync(results, { recursive: true });
   const report = join(results, `${name}.json`);
   rmSync(report, { force: true });
@@ -117,7 +114,9 @@ async function runFiles(name, paths, extra, beside, priority) {
       `--outputFile.json=${report}`,
       ...extra,
     ],
-    { quiet: beside, priority },
+    {
+      quiet: beside,
+    },
   );
   if (beside) {
     console.log(`\n# ${name}\n${output.trimEnd()}`);
@@ -146,11 +145,8 @@ const staticChecks = [
   ["dead code", [bin("knip"), "--no-progress"]],
 ];
 
-/** The simulator's one test that needs the processor when it asks for it. */
-const BY_THE_CLOCK = "test/simulation/limit.test.ts";
-
 /** Unit tests of what is not in `core`, and of its decoders with whatever comes. */
-const farUnits = ["electron/", "test/house/", "test/fuzz", BY_THE_CLOCK];
+const farUnits = ["electron/", "test/house/", "test/fuzz"];
 
 /** Two of each scene. By number and not by time: a slow machine would hardly get beyond those that once failed. */
 const FRESH_SEEDS = "32";
@@ -174,16 +170,13 @@ const parts = {
   // `core/etcd/raft` belongs to two parts; in a whole run its tests count once
   raft: (beside) => vitest("raft", beside ? ["test/raft"] : ["test/raft", "core/etcd/raft"], ["--maxWorkers=1"], beside),
   async simulation(beside) {
-    // not the lowest: a seed that gets next to nothing of the processor counts as hung
-    const priority = beside ? PRIORITY_BELOW_NORMAL : undefined;
-    const yielding = beside ? ["--exclude", BY_THE_CLOCK, "--testTimeout=900000"] : [];
-    await vitest("simulation", ["test/simulation"], ["--maxWorkers=1", ...yielding], beside, priority);
+    await vitest("simulation", ["test/simulation"], ["--maxWorkers=1"], beside);
     // other seeds for each commit: a run that fails names its seeds, and they fail again
     const from = String(Number.parseInt((await run("git", ["rev-parse", "--short=7", "HEAD"], { quiet: true })).output, 16) || 1);
     const { code, output } = await run(
       process.execPath,
       ["tools/run-ts.mjs", "test/simulation/simulate.ts", "--once-failed", "--seeds", FRESH_SEEDS, "--from", from, "--processes", beside ? "1" : "2"],
-      { quiet: true, priority },
+      { quiet: true },
     );
     console.log(output.trimEnd());
     const seeds = Number(/(\d+) passed, 0 failed\s*$/.exec(output)?.[1] ?? 0);
@@ -211,7 +204,7 @@ const parts = {
 /** While the programs are built, what does without them; then the longest. */
 const long = ["unit", "peers", "window", "member", "shell", "platforms"];
 /** Each keeps one core busy at most, so a lane takes two of them at a time. */
-const short = ["drills", "packages", "electron", "fuzz", "raft"];
+const short = ["simulation", "drills", "packages", "fuzz", "electron", "raft"];
 const needsBuild = new Set(["member", "peers", "shell", "platforms", "packages", "drills", "window", "electron"]);
 let built;
 const build = () => (built ??= check("build", ["tools/build.mjs", "--if-stale"]));
@@ -247,7 +240,7 @@ if (words.length > 0) {
   // a build writes them anew: what is committed is looked at before
   await check(...staticChecks.shift());
   const lane = () => runParts(long, true).then(() => Promise.all([runParts(short, true), runParts(short, true)]));
-  await Promise.all([build(), lane(), lane(), runParts(["static", "simulation"], true)]);
+  await Promise.all([build(), lane(), lane(), runParts(["static"], true)]);
 }
 const failedFiles = outcome.failedFiles().filter((file) => file.endsWith(".test.ts"));
 // more than a few are no matter of a busy machine
