@@ -457,16 +457,13 @@ export class LabHostMachine implements ShellHost {
   }
 
   /**
-   * The lab shows one etcd of a host: that on the host's own ports, or else the first, unless unit or manifest name one on those ports.
+   * The lab shows one etcd of a host: the first, until one comes on the host's own ports.
    * @param areNamed they are not only the defaults, which `etcd --version` has too
    */
   private wouldBeMember(ports: readonly number[], areNamed: boolean): boolean {
     const { own } = this.options;
     const taken = this.member.ports;
     // a second one on the same ports fails by itself
-    if (areMembers(ports, own)) return taken === undefined || (areNamed && !areMembers(taken, own));
-    if (taken !== undefined) return false;
-    const planned = this.unitSettings();
-    return planned.size === 0 || !areMembers(listenedPorts(planned, own), own);
+    return taken === undefined || (areNamed && areMembers(ports, own) && !areMembers(taken, own));
   }
 }

@@ -308,12 +308,12 @@ describe("a user's etcd", () => {
     await expect.poll(() => processes(lab)[0]).toBe("stopped");
   });
 
-  it("on other ports is shown where the host has no other, and makes way for one on the host's own", async () => {
+  it("on other ports is shown where no other runs, and makes way for one on the host's own", async () => {
     const { lab, members } = await make();
     const typed = shellOf(lab);
     const host = lab.machine("m1");
     const on = (port: number): string => `systemd-run -q etcd --listen-client-urls http://127.0.0.1:${port} --listen-peer-urls http://127.0.0.1:${port + 1}`;
-    await typed(`rm /etc/systemd/system/etcd.service; systemctl daemon-reload; ${on(4001)}`);
+    await typed(on(4001));
     members[0]!.hello("a");
     expect(host.view()).toMatchObject({ id: "a", pid: members[0]!.pid });
     await typed(`${on(2379)}; ${on(2379)}`);

@@ -175,7 +175,7 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
       .toEqual([`campaign: asks for votes: ${old.host} has told it to`, expect.stringMatching(/^hands-over: hands leadership to /), "stopping: stops"]);
   });
 
-  it("goes on showing a host's member while another etcd runs beside it, whichever of them started first", async () => {
+  it("shows an etcd on other ports until the host's member starts, and then that one, whatever the other does", async () => {
     const host = lab.machine("m1");
     const typed = async (script: string): Promise<string> => {
       const terminal = new CapturingTerminal();
@@ -187,8 +187,9 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     await typed(`systemd-run --unit side etcd --name side --data-dir /tmp/side --listen-client-urls http://127.0.0.1:2479 --advertise-client-urls http://127.0.0.1:2479 \\
       --listen-peer-urls http://127.0.0.1:2480 --initial-advertise-peer-urls http://127.0.0.1:2480 --initial-cluster side=http://127.0.0.1:2480`);
     await expect.poll(() => typed("etcdctl --endpoints 127.0.0.1:2479 put a b"), WAIT).toBe("OK\n");
-    expect(host.view()).toMatchObject({ id, clusterId, process: "stopped" });
+    await expect.poll(() => host.view().clusterId, WAIT).not.toBe(clusterId);
     await host.startMember();
+    await expect.poll(() => host.view(), WAIT).toMatchObject({ id, clusterId, process: "running" });
     expect(await typed("ss -ltn | grep -o ':2[34][0-9]* ' | sort | xargs")).toBe(":2379 :2380 :2479 :2480\n");
     expect(await typed("systemctl restart side; pkill -f 'name side'; while pgrep -f 'name [s]ide' > /dev/null; do sleep 0.1; done; pgrep -xc etcd")).toBe(
       "1\n",
