@@ -85,7 +85,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(said).toMatch(/pod\/told created\n$/);
     const told = async (): Promise<unknown> =>
       ((await hosts.lab.execute("kubernetes.trace", {})) as Commands["kubernetes.trace"]["reply"]).requests.find(
-        ({ name, verb, code }) => name === "told" && verb === "create" && code === 201,
+        ({ name, subresource, verb, code }) => name === "told" && subresource === "" && verb === "create" && code === 201,
       );
     await expect.poll(told, WAIT).toMatchObject({
       user: "system:serviceaccount:default:robot",
