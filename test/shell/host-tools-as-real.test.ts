@@ -23,11 +23,20 @@ describe.skipIf(lacks("fio --version"))("fio (apt-get install fio)", () => {
       .replace(/\([num]sec\)/g, "(UNIT)")
       .replace(/(?<![\d.])[\d.]+(?![\d.]|th)([KkM]i?)?/g, "N")
       .replace(/\[ +/g, "[")
+      .replace(/,\n {5}\|/g, ",")
       .split("\n");
+  /** How many percentiles stand in a row depends on the digits of what was measured. */
+  function expectRowsFilled(text: string): void {
+    const firstRows = text.match(/^ {5}\| {2}1\.00th.*/gm) ?? [];
+    expect(firstRows).toHaveLength(2);
+    for (const row of firstRows) expect(row.match(/th=/g), row).toHaveLength(/\[.{5,6}?\]/.test(row) ? 4 : 3);
+  }
 
   it("has the real one's lines in their order, without those of what it does not measure", async () => {
-    const ours = form(await own(JOB)).filter(Boolean);
-    expect(form(real(JOB)).filter((line) => ours.includes(line))).toEqual(ours);
+    const said = { ours: await own(JOB), real: real(JOB) };
+    const ours = form(said.ours).filter(Boolean);
+    expect(form(said.real).filter((line) => ours.includes(line))).toEqual(ours);
+    Object.values(said).forEach(expectRowsFilled);
     expect(ours).toContain("    sync percentiles (UNIT):");
   });
 

@@ -37,8 +37,11 @@ function percentiles(title: string, latencies: Latencies): string {
   const nanos = PERCENTILES.map((percent) => latencies.percentile(percent));
   const power = powerFor(nanos[0]!, nanos.at(-1)!);
   const values = nanos.map((one) => String(Math.ceil(one / 1000 ** power)));
-  const cells = PERCENTILES.map((percent, at) => ` ${percent.toFixed(2).padStart(5)}th=[${values[at]!.padStart(Math.max(5, values.at(-1)!.length))}]`);
-  const rows = cells.map((cell, at) => (at % 4 === 0 ? `${at === 0 ? "" : "\n"}     |${cell}` : cell));
+  const width = Math.max(5, values.at(-1)!.length);
+  const cells = PERCENTILES.map((percent, at) => ` ${percent.toFixed(2).padStart(5)}th=[${values[at]!.padStart(width)}]`);
+  // as many as fit into 80 columns
+  const perRow = Math.floor(73 / (12 + width));
+  const rows = cells.map((cell, at) => (at % perRow === 0 ? `${at === 0 ? "" : "\n"}     |${cell}` : cell));
   return `    ${title} percentiles (${UNITS[power]!}):\n${rows.join(",")}\n`;
 }
 
