@@ -1,7 +1,7 @@
 /** The certificates of a host as they lie there now: who has signed each, found by its signature, and what it is for, known by its place. */
 import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
-import { statAt } from "../../ground/platform/node/in-the-way.ts";
+import { namesAt } from "../../ground/platform/node/in-the-way.ts";
 import type { HostFiles } from "../../hosts/shell/world.ts";
 import type { CertificateUse, HeldCertificate } from "../contract/kubernetes.ts";
 
@@ -30,6 +30,8 @@ const PLACES: Readonly<Record<CertificateUse, readonly string[]>> = {
 const CHECKED = Object.entries(PLACES).flatMap(([use, paths]) => (use === "kubelet-server" ? [] : paths));
 /** Most hosts have none of them, and then nothing below is looked for. */
 const FOLDERS = [K, ETCD, "/root/.kube"];
+/** Each lies in one that stands before it. */
+const INNER_FOLDERS = [`${K}/pki`, `${K}/pki/etcd`];
 
 export function certificateMap(files: HostFiles): HeldCertificate[] {
   const found = Object.entries(PLACES).flatMap(([use, paths]) =>
@@ -57,8 +59,10 @@ export class ExpiredCertificates {
 
   /** @param now wall ms */
   count(now: number): number {
-    const absent = FOLDERS.filter((folder) => statAt(this.files, folder) === undefined);
-    return CHECKED.filter((path) => !absent.some((folder) => path.startsWith(folder)) && this.endOf(path) < now).length;
+    const within = (folder: string): string[] => namesAt(this.files, folder).map((name) => `${folder}/${name}`);
+    const present = FOLDERS.flatMap(within);
+    for (const folder of INNER_FOLDERS) if (present.includes(folder)) present.push(...within(folder));
+    return CHECKED.filter((path) => present.includes(path) && this.endOf(path) < now).length;
   }
 
   private endOf(path: string): number {
