@@ -4,7 +4,8 @@
  * A skipped test is told by name. The last line is always `N passed, N failed, N skipped`.
  *
  * A whole run has two lanes side by side, each of which takes the next part when it has done one: parts that wait for processes
- * leave time to those that compute, and the static checks take what both leave. Each part's output is printed when it ends.
+ * leave time to those that compute. A third takes what both leave: the static checks, then parts that only compute. Each part's output is
+ * printed when it ends.
  *
  * A few files that failed while the other lane kept the machine busy are run once more by themselves: it is told which failures
  * did not come again. They stay failures.
@@ -202,9 +203,11 @@ const parts = {
   electron: (beside) => vitest("electron", ["test/window/electron.test.ts"], [], beside),
 };
 /** While the programs are built, what does without them; then the longest. */
-const long = ["unit", "peers", "window", "member", "shell", "platforms"];
+const long = ["unit", "peers", "window", "shell", "member", "platforms"];
+/** Each keeps one core busy and hardly waits: they fill the time in which the long ones do. */
+const computing = ["simulation", "fuzz", "raft"];
 /** Each keeps one core busy at most, so a lane takes two of them at a time. */
-const short = ["simulation", "drills", "packages", "fuzz", "electron", "raft"];
+const short = ["drills", "packages", "electron"];
 const needsBuild = new Set(["member", "peers", "shell", "platforms", "packages", "drills", "window", "electron"]);
 let built;
 const build = () => (built ??= check("build", ["tools/build.mjs", "--if-stale"]));
@@ -239,8 +242,11 @@ if (words.length > 0) {
 } else {
   // a build writes them anew: what is committed is looked at before
   await check(...staticChecks.shift());
-  const lane = () => runParts(long, true).then(() => Promise.all([runParts(short, true), runParts(short, true)]));
-  await Promise.all([build(), lane(), lane(), runParts(["static"], true)]);
+  const inTurn = async (...lists) => {
+    for (const names of lists) await runParts(names, true);
+  };
+  const lane = () => inTurn(long).then(() => Promise.all([inTurn(short, computing), inTurn(short, computing)]));
+  await Promise.all([build(), lane(), lane(), inTurn(["static"], computing)]);
 }
 const failedFiles = outcome.failedFiles().filter((file) => file.endsWith(".test.ts"));
 // more than a few are no matter of a busy machine
