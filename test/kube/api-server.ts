@@ -1,16 +1,16 @@
 /** An API server of ours on one of our members, for a real kubectl. */
-import { execFile, execFileSync, spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { Readable } from "node:stream";
 import { setTimeout as pause } from "node:timers/promises";
-import { promisify } from "node:util";
 import { kubectl as ownKubectl } from "../../core/programs/kubectl/index.ts";
 import type { ProgramOutput } from "../../core/programs/program.ts";
 import { plainAddressBook } from "../../core/ground/platform/address-book.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import type { RealKubectl } from "./real-kubectl.ts";
 import { ownProgram, Servers } from "./servers.ts";
+import { outcomeOf, run } from "../peers/harness/run.ts";
 
 export interface Said {
   readonly stdout: string;
@@ -87,7 +87,7 @@ export class ApiServer {
 
   readonly run = async (...args: string[]): Promise<string> => {
     // an editor that needs no terminal
-    const { stdout } = await promisify(execFile)(this.kubectl.program, args, {
+    const { stdout } = await run(this.kubectl.program, args, {
       env: { ...process.env, KUBECONFIG: join(this.folder, "config"), HOME: this.folder, KUBE_EDITOR: "sed -i s/blue/green/" },
     });
     return stdout;
@@ -117,15 +117,15 @@ export class ApiServer {
   /** What the real one says, however it ends. */
   readonly real = async (argv: readonly string[]): Promise<Said> => {
     const { folder } = this;
-    const ended: { stdout: string; stderr: string; code?: number } = await promisify(execFile)(this.kubectl.program, argv, {
+    const ended = await outcomeOf(this.kubectl.program, argv, {
       cwd: folder,
       env: { ...process.env, KUBECONFIG: join(folder, "config"), HOME: folder },
-    }).catch((error: unknown) => error as Said);
+    });
     // some builds of kubectl come behind a dispatcher, which reads the line first and has a form of its own for two sentences
     const stderr = ended.stderr
       .replace(/^Error: unknown (command|flag)/, "error: unknown $1")
       .replace(/^E.*"command failed" err=(.*)/, (_, why: string) => `error: ${JSON.parse(why) as string}`);
-    return { stdout: ended.stdout, stderr, code: ended.code ?? 0 };
+    return { stdout: ended.stdout, stderr, code: ended.code ?? -1 };
   };
 
   readonly own = async (argv: readonly string[]): Promise<Said> => {

@@ -4,17 +4,16 @@
  *
  *   PEER_KUBE_APISERVER=/path/to/kube-apiserver npm test -- test/kube/kubernetes-own.test.ts
  */
-import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import type { LabShape } from "../../core/lab/contract/labs.ts";
 import { nodeClock } from "../../core/ground/platform/node/clock.ts";
 import { labPrograms } from "../../core/hosts/shell/programs.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
+import { run } from "../peers/harness/run.ts";
 
 const program = process.env["PEER_KUBE_APISERVER"];
 const customType = join(import.meta.dirname, "custom-type.yaml");
@@ -86,8 +85,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
 
     const at = async (host: string, ...args: string[]): Promise<string> => {
       const config = lab!.machine(host).files.real("/etc/kubernetes/admin.conf");
-      return (await promisify(execFile)(realKubectl.program, ["--kubeconfig", config, ...args], { env: { ...process.env, HOME: folder }, maxBuffer: 1 << 28 }))
-        .stdout;
+      return (await run(realKubectl.program, ["--kubeconfig", config, ...args], { env: { ...process.env, HOME: folder } })).stdout;
     };
 
     const everything = async (): Promise<Map<string, Stored>> => {

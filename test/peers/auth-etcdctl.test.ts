@@ -1,10 +1,10 @@
 /** Commands about users, roles and auth: our etcdctl against a real etcd, and the real one against ours, print the same. */
-import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { havePeers, needsPeers, realEtcdctl, realMinor } from "./harness/programs.ts";
+import { outcomeOf } from "./harness/run.ts";
 
 const ourCtl = resolve("dist/bin/etcdctl");
 const absent = [...(havePeers ? [] : [needsPeers]), ...(existsSync(ourCtl) ? [] : ["needs dist/bin: npm run build"])];
@@ -103,24 +103,12 @@ describe.skipIf(absent.length > 0)(`etcdctl auth, user and role (${absent.join("
     await cluster.startNew([real], ["--bcrypt-cost=4"]);
     const said: string[] = [];
     for (const [command, input] of script) {
-      said.push(
-        await new Promise<string>((done) => {
-          const child = execFile(
-            program[0]!,
-            [...program.slice(1), "--endpoints", cluster.endpoints[0]!, ...command.split(" ")],
-            { env: { ...process.env, ETCDCTL_API: "3" } },
-            (error, stdout, stderr) => {
-              // the rest of stderr is the client's log
-              const failure = stderr.split("\n").filter((line) => line.startsWith("Error: "));
-              const settled = stdout.replace(/"(cluster_id|member_id|raft_term)":\d+/g, '"$1":0').replace(/"(ClusterID|MemberID|RaftTerm)" : \d+/g, '"$1" : 0');
-              done(`${command}\n${settled}${failure.join("\n")} exit ${error === null ? 0 : String(error.code)}`);
-            },
-          );
-          // one that asks nothing may be gone before it is told
-          child.stdin!.on("error", () => undefined);
-          child.stdin!.end(input ?? "");
-        }),
-      );
+      const argv = [...program.slice(1), "--endpoints", cluster.endpoints[0]!, ...command.split(" ")];
+      const { code, stdout, stderr } = await outcomeOf(program[0]!, argv, { env: { ...process.env, ETCDCTL_API: "3" }, input: input ?? "" });
+      // the rest of stderr is the client's log
+      const failure = stderr.split("\n").filter((line) => line.startsWith("Error: "));
+      const settled = stdout.replace(/"(cluster_id|member_id|raft_term)":\d+/g, '"$1":0').replace(/"(ClusterID|MemberID|RaftTerm)" : \d+/g, '"$1" : 0');
+      said.push(`${command}\n${settled}${failure.join("\n")} exit ${code}`);
     }
     return said;
   };

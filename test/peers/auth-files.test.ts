@@ -1,18 +1,16 @@
 /** Data-dirs and snapshots with users in them, opened and restored by the other kind of member, in both directions. */
-import { execFile } from "node:child_process";
 import { cp } from "node:fs/promises";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { promisify } from "node:util";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import type { MemberProcess } from "./harness/member-process.ts";
 import { etcdctl, havePeers, needsPeers, realEtcdctl, realMinor } from "./harness/programs.ts";
+import { run } from "./harness/run.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-const run = promisify(execFile);
 const ourTool = resolve("dist/bin/etcdutl");
 
 describe.skipIf(!havePeers)(`files with users (${needsPeers})`, () => {

@@ -1,10 +1,8 @@
 /** A real etcd of one member for the bbolt tests: started on free loopback ports, stopped by its process id. */
-import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { promisify } from "node:util";
 import { freePort } from "./harness/ports.ts";
-
-const run = promisify(execFile);
+import { run } from "./harness/run.ts";
 
 export function hasEtcd(): boolean {
   return ["etcd", "etcdctl"].every((program) => spawnSync(program, ["--help"], { stdio: "ignore" }).error === undefined);
@@ -12,14 +10,7 @@ export function hasEtcd(): boolean {
 
 /** @param timeoutMs then it is killed: without its server, etcdctl's txn waits for ever */
 export async function etcdctl(args: readonly string[], input = "", timeoutMs = 15_000): Promise<string> {
-  const going = run("etcdctl", args, {
-    env: { ...process.env, ETCDCTL_API: "3" },
-    maxBuffer: 64 * 1024 * 1024,
-    timeout: timeoutMs,
-    killSignal: "SIGKILL",
-  });
-  going.child.stdin?.end(input);
-  return (await going).stdout;
+  return (await run("etcdctl", args, { env: { ...process.env, ETCDCTL_API: "3" }, input, limitMs: timeoutMs })).stdout;
 }
 
 export interface RealEtcd {

@@ -1,8 +1,8 @@
 /** Command lines that a real etcdctl and ours are both given, and what is left of their output without ids and times. */
-import { spawn } from "node:child_process";
 import { VERSION_VARIABLE } from "../../core/ground/platform/etcd-versions.ts";
 import { etcdctl } from "../../core/programs/etcdctl/index.ts";
 import { type ProgramOutcome, runProgram } from "./program-run.ts";
+import { outcomeOf } from "./harness/run.ts";
 
 export type Line = string | { readonly line: string; readonly stdin: string };
 
@@ -144,16 +144,7 @@ const wordsOf = (line: string): string[] => line.split(" ");
 
 export function theirs(url: string, line: Line, program = "etcdctl"): Promise<ProgramOutcome> {
   const { line: text, stdin } = typeof line === "string" ? { line, stdin: "" } : line;
-  return new Promise((resolve) => {
-    const child = spawn(program, ["--endpoints", url, ...wordsOf(text)], { env: { PATH: process.env.PATH, ETCDCTL_API: "3" }, stdio: "pipe" });
-    let stdout = "";
-    let stderr = "";
-    child.stdout.on("data", (chunk: Buffer) => (stdout += chunk.toString("latin1")));
-    child.stderr.on("data", (chunk: Buffer) => (stderr += chunk.toString("latin1")));
-    child.on("close", (code) => resolve({ code, stdout, stderr }));
-    child.stdin.on("error", () => undefined); // it need not read its input
-    child.stdin.end(stdin);
-  });
+  return outcomeOf(program, ["--endpoints", url, ...wordsOf(text)], { env: { PATH: process.env.PATH, ETCDCTL_API: "3" }, input: stdin, encoding: "latin1" });
 }
 
 export function ours(url: string, line: Line, version = "3.6.14"): Promise<ProgramOutcome> {

@@ -1,11 +1,9 @@
 /** Real etcd processes for the mvcc and membership tests: a cluster on free loopback ports, driven over its JSON gateway. */
-import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { freePort } from "./harness/ports.ts";
-
-const run = promisify(execFile);
+import { run } from "./harness/run.ts";
 
 export function hasEtcd(): boolean {
   return ["etcd", "etcdctl"].every((program) => spawnSync(program, ["--help"], { stdio: "ignore" }).error === undefined);
@@ -76,7 +74,7 @@ export class EtcdProcess {
 
   async ctl(...args: string[]): Promise<string> {
     const env = { ...process.env, ETCDCTL_API: "3" };
-    const { stdout } = await run("etcdctl", ["--endpoints", this.plan.clientUrl, ...args], { env, timeout: 20_000, maxBuffer: 64 * 1024 * 1024 });
+    const { stdout } = await run("etcdctl", ["--endpoints", this.plan.clientUrl, ...args], { env, limitMs: 20_000 });
     return stdout;
   }
 

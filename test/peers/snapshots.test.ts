@@ -3,18 +3,16 @@
  * ours is killed under load and its snapshot starts a real cluster with every acknowledged key; ours and real snapshots, restored
  * by ours and by the real tool, start both kinds of members.
  */
-import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { promisify } from "node:util";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { etcdctl, needsPeers, realEtcd, realEtcdctl } from "./harness/programs.ts";
 import { Writer, missingFrom } from "./harness/writer.ts";
+import { run } from "./harness/run.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-const run = promisify(execFile);
 const etcdutl = resolve("dist/bin/etcdutl");
 const absent = [
   ...(realEtcd === undefined || realEtcdctl === undefined ? [needsPeers] : []),

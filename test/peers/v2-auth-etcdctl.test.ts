@@ -1,24 +1,16 @@
 /** v2's users, roles and auth: what etcdctl's v2 commands print, our program and the real 3.4 one, each against a real 3.4 member and against ours. */
-import { execFile } from "node:child_process";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { etcdctl } from "../../core/programs/etcdctl/index.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { havePeers, needsPeers, realEtcdctl, realMinor } from "./harness/programs.ts";
 import { type ProgramOutcome, runProgram } from "./program-run.ts";
+import { outcomeOf } from "./harness/run.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
 const env = { ETCDCTL_API: "2" };
 const ours = (argv: readonly string[], input: string): Promise<ProgramOutcome> => runProgram(etcdctl, argv, input, env);
-const real = (argv: readonly string[], input: string): Promise<ProgramOutcome> =>
-  new Promise((done) => {
-    const child = execFile(realEtcdctl!, argv, { env: { ...process.env, ...env } }, (error, stdout, stderr) =>
-      done({ code: error === null ? 0 : Number(error.code), stdout, stderr }),
-    );
-    // one that asks nothing may be gone before it is told
-    child.stdin!.on("error", () => undefined);
-    child.stdin!.end(input);
-  });
+const real = (argv: readonly string[], input: string): Promise<ProgramOutcome> => outcomeOf(realEtcdctl!, argv, { env: { ...process.env, ...env }, input });
 
 /** Each call checks a password with bcrypt, which on a busy machine takes longer than the 2 s that v2 waits for an answer. */
 const PATIENT = ["--timeout=30s", "--total-timeout=60s"];

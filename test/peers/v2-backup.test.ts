@@ -3,19 +3,17 @@
  * `etcd --force-new-cluster` makes a new cluster of one of the copy. Both programs copy both members' data-dirs, with a .snap and
  * without one.
  */
-import { execFile } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { etcdctl } from "../../core/programs/etcdctl/index.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { havePeers, needsPeers, realEtcdctl, realMinor } from "./harness/programs.ts";
 import { runProgram } from "./program-run.ts";
+import { run } from "./harness/run.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-const run = promisify(execFile);
 const env = { ETCDCTL_API: "2" };
 
 /** @returns what it prints */

@@ -1,9 +1,7 @@
 /** A real etcd with a folder and flags of one's choice, for the WAL and peer protocol tests. Stopped by its own process id. */
-import { type ChildProcess, execFile, spawn, spawnSync } from "node:child_process";
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { promisify } from "node:util";
-
-const run = promisify(execFile);
+import { run } from "./harness/run.ts";
 
 export const whereFrom = "needs etcd and etcdctl 3.4: apt-get install etcd-server etcd-client";
 
@@ -46,7 +44,7 @@ export async function runEtcd(plan: EtcdPlan): Promise<EtcdProcess> {
   child.stderr?.on("data", (chunk: Buffer) => (log += chunk.toString()));
   const gone = once(child, "exit");
   const ctl = async (...args: string[]): Promise<string> =>
-    (await run("etcdctl", ["--endpoints", client, ...args], { env: { ...process.env, ETCDCTL_API: "3" }, maxBuffer: 64 * 1024 * 1024 })).stdout;
+    (await run("etcdctl", ["--endpoints", client, ...args], { env: { ...process.env, ETCDCTL_API: "3" } })).stdout;
   const process_: EtcdProcess = {
     client,
     peer,

@@ -9,6 +9,7 @@ import { type AwkCase, FIELD_CASES, FILES } from "./awk-cases.ts";
 import { LANGUAGE_CASES } from "./awk-language-cases.ts";
 import { SCRIPT_CASES } from "./awk-script-cases.ts";
 import { runInFolder } from "./program-in-folder.ts";
+import { outcomeOf } from "../peers/harness/run.ts";
 
 const ENV = { LC_ALL: "C.UTF-8", TZ: "UTC", PATH: process.env.PATH ?? "" };
 const missing = spawnSync("awk", ["BEGIN { exit }"]).error !== undefined;
@@ -43,9 +44,9 @@ describe.skipIf(missing)(`awk does as the machine's${missing ? ", which is not i
   }
 
   const theirs = ({ words, input = "" }: AwkCase, program = "awk"): Promise<Result> =>
-    inFolder((cwd) => {
-      const { stdout, status } = spawnSync(program, words, { cwd, env: ENV, input });
-      return Promise.resolve({ out: stdout.toString(), code: status });
+    inFolder(async (cwd) => {
+      const { stdout, code } = await outcomeOf(program, words, { cwd, env: ENV, input });
+      return { out: stdout, code };
     });
   const ours = ({ words, input = "" }: AwkCase): Promise<Result> =>
     inFolder(async (folder) => {

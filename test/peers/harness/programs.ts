@@ -1,9 +1,9 @@
 /** Programs that these tests start: ours, and real ones where they are installed. */
-import { execFile, execFileSync } from "node:child_process";
+import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { promisify } from "node:util";
+import { run, runToEnd } from "./run.ts";
 
 const project = fileURLToPath(new URL("../../..", import.meta.url));
 
@@ -12,7 +12,7 @@ let built: Promise<string> | undefined;
 /** Path of our `etcd` as it is built, which is done first where a source has changed since; or what `OUR_ETCD` names. */
 export function ourEtcd(): Promise<string> {
   if (process.env.OUR_ETCD !== undefined) return Promise.resolve(process.env.OUR_ETCD);
-  built ??= promisify(execFile)(process.execPath, [join(project, "tools/build.mjs"), "--if-stale"]).then(() => join(project, "dist/bin/etcd"));
+  built ??= run(process.execPath, [join(project, "tools/build.mjs"), "--if-stale"]).then(() => join(project, "dist/bin/etcd"));
   return built;
 }
 
@@ -45,16 +45,8 @@ export function etcdctl(endpoints: readonly string[], ...args: readonly string[]
 }
 
 /** The same, with something to read: a transaction. */
-export function etcdctlWith(input: string, endpoints: readonly string[], ...args: readonly string[]): Promise<Outcome> {
-  return new Promise((resolve) => {
-    const child = execFile(
-      realEtcdctl!,
-      ["--endpoints", endpoints.join(","), "--command-timeout=10s", "--dial-timeout=10s", ...args],
-      { env: { ...process.env, ETCDCTL_API: "3" }, maxBuffer: 64 * 1024 * 1024 },
-      (error, stdout, stderr) => resolve({ code: error === null ? 0 : typeof error.code === "number" ? error.code : 1, stdout, stderr }),
-    );
-    // one that asks nothing may be gone before it is told
-    child.stdin?.on("error", () => undefined);
-    child.stdin?.end(input);
-  });
+export async function etcdctlWith(input: string, endpoints: readonly string[], ...args: readonly string[]): Promise<Outcome> {
+  const argv = ["--endpoints", endpoints.join(","), "--command-timeout=10s", "--dial-timeout=10s", ...args];
+  const { code, stdout, stderr } = await runToEnd(realEtcdctl!, argv, { env: { ...process.env, ETCDCTL_API: "3" }, input });
+  return { code: code ?? 1, stdout, stderr };
 }

@@ -3,10 +3,8 @@
  * goes on with it, our tools do the same to what that left, and ours takes over again. Ours is of the same version. Whoever opens it tells
  * the same of it; so do both `etcdutl`.
  */
-import { execFile } from "node:child_process";
 import { readdir, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { promisify } from "node:util";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { etcdutl } from "../../../core/programs/etcdutl/index.ts";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
@@ -17,10 +15,10 @@ import { MemberProcess } from "../harness/member-process.ts";
 import { runProgram } from "../program-run.ts";
 import { type Release, isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
 import { isSince37, minorOf } from "../../../core/ground/platform/etcd-versions.ts";
+import { run } from "../harness/run.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-const run = promisify(execFile);
 const b = (text: string): Buffer => Buffer.from(text);
 const everything = { key: b("\0"), rangeEnd: b("\0") };
 const flags = ["--snapshot-count=20", "--bcrypt-cost=4"];

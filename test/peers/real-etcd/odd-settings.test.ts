@@ -1,5 +1,5 @@
 /** One member with a config file as configuration tools write it and limits at their edges: the same is expected of ours and of the real programs. */
-import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,6 +13,7 @@ import { ourEtcd } from "../harness/programs.ts";
 import { type ProgramOutcome, runProgram } from "../program-run.ts";
 import { isBuilt, needsRelease, newestOf, type Release } from "./releases.ts";
 import { ETCD_MINORS, ETCD_RELEASES, type EtcdMinor, VERSION_VARIABLE } from "../../../core/ground/platform/etcd-versions.ts";
+import { outcomeOf } from "../harness/run.ts";
 
 const key = Buffer.from("a");
 
@@ -67,9 +68,7 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
   function ctl(line: string, endpoints = url): Promise<ProgramOutcome> {
     const argv = [`--endpoints=${endpoints}`, "--dial-timeout=30s", "--command-timeout=30s", ...line.split(" ")];
     if (release === undefined) return runProgram(etcdctl, argv, "", { [VERSION_VARIABLE]: ETCD_RELEASES[minor] });
-    return new Promise((resolve) =>
-      execFile(release.etcdctl, argv, { env: {} }, (error, stdout, stderr) => resolve({ code: Number(error?.code ?? 0), stdout, stderr })),
-    );
+    return outcomeOf(release.etcdctl, argv, { env: {} });
   }
 
   beforeAll(async () => {

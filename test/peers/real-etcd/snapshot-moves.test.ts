@@ -2,9 +2,7 @@
  * Snapshots between ours and etcd of today, by each other's tools: real etcdctl takes one of ours, real etcdutl restores it and a real member
  * starts with it; and the other way round. Ours is of the same version as the real one.
  */
-import { execFile } from "node:child_process";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { etcdctl } from "../../../core/programs/etcdctl/index.ts";
 import { etcdutl } from "../../../core/programs/etcdutl/index.ts";
@@ -12,10 +10,9 @@ import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { runProgram } from "../program-run.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
 import { minorOf } from "../../../core/ground/platform/etcd-versions.ts";
+import { run } from "../harness/run.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
-
-const run = promisify(execFile);
 
 describe.each(pinnedReleases.map((release) => [needsRelease(release), release] as const))("a snapshot (%s)", (_needs, release) => {
   let cluster: ClusterProcesses;

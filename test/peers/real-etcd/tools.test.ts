@@ -1,5 +1,4 @@
 /** Our etcdctl and etcdutl beside those of the newest 3.7: what they print of a member, and the help of every command. */
-import { execFile } from "node:child_process";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { etcdctl } from "../../../core/programs/etcdctl/index.ts";
 import { etcdutl } from "../../../core/programs/etcdutl/index.ts";
@@ -7,6 +6,7 @@ import { ALIKE, masked, ours, theirs } from "../etcdctl-lines.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { type ProgramOutcome, runProgram } from "../program-run.ts";
 import { isBuilt, needsRelease, newestOf } from "./releases.ts";
+import { outcomeOf } from "../harness/run.ts";
 
 const release = newestOf("3.7");
 
@@ -46,8 +46,7 @@ function layout({ code, stdout, stderr }: ProgramOutcome): ProgramOutcome {
   return { code, stdout: bones(stdout), stderr: bones(stderr) };
 }
 
-const real = (program: string, argv: readonly string[]): Promise<ProgramOutcome> =>
-  new Promise((resolve) => execFile(program, argv, { env: {} }, (error, stdout, stderr) => resolve({ code: Number(error?.code ?? 0), stdout, stderr })));
+const real = (program: string, argv: readonly string[]): Promise<ProgramOutcome> => outcomeOf(program, argv, { env: {} });
 
 describe.skipIf(!isBuilt(release))(`the tools beside those of etcd ${release.version} (${needsRelease(release)})`, () => {
   const clusters: ClusterProcesses[] = [];

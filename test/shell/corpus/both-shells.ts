@@ -1,5 +1,5 @@
 /** Runs a script in real bash and in the lab's shell, each in an empty folder of its own, and tells how the outcomes differ. */
-import { spawn, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, realpathSync, rmSync, type Stats, lstatSync, writeFileSync } from "node:fs";
 import { constants, tmpdir } from "node:os";
@@ -9,6 +9,7 @@ import { structuredPatch } from "diff";
 import { ShellSession } from "../../../core/hosts/shell/shell-session.ts";
 import { CapturingTerminal } from "../../../core/hosts/shell/terminal.ts";
 import type { SmallWorld } from "../../../core/hosts/shell/testing/small-world.ts";
+import { runToEnd } from "../../peers/harness/run.ts";
 
 const SCRIPT = "script.sh";
 /** For a script that hangs. Three run in one process, and on a slow and busy machine one may hold up the others for ten seconds. */
@@ -49,26 +50,9 @@ export async function inBash(script: string): Promise<string> {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "same-as-bash-")));
   try {
     writeFileSync(join(folder, SCRIPT), script);
-    // a group of its own, so that all of it can be ended, and no terminal that a script could ask
     const [program = "", ...args] = [...HARMLESS, "bash", "-c", `exec bash ${SCRIPT} ${THROUGH_PIPES}`];
-    const child = spawn(program, args, {
-      cwd: folder,
-      env: environment(folder),
-      stdio: ["ignore", "pipe", "pipe"],
-      detached: true,
-    });
-    const out: Buffer[] = [];
-    const err: Buffer[] = [];
-    child.stdout.on("data", (chunk: Buffer) => out.push(chunk));
-    child.stderr.on("data", (chunk: Buffer) => err.push(chunk));
-    const timer = setTimeout(() => process.kill(-child.pid!, "SIGKILL"), LIMIT_MS);
-    const code = await new Promise<number | null>((resolve, reject) => {
-      child
-        .on("error", reject)
-        .on("close", (status, signal) => resolve(signal === null ? status : signal === "SIGKILL" ? null : 128 + constants.signals[signal]));
-    });
-    clearTimeout(timer);
-    return outcome(code, Buffer.concat(out), Buffer.concat(err), folder, folder);
+    const { code, signal, stdout, stderr } = await runToEnd(program, args, { cwd: folder, env: environment(folder), limitMs: LIMIT_MS });
+    return outcome(signal === null || signal === "SIGKILL" ? code : 128 + constants.signals[signal], stdout, stderr, folder, folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -94,7 +78,7 @@ export async function inLab(world: SmallWorld, script: string): Promise<string> 
   try {
     const code = await Promise.race([run, late]);
     await session.settled(GRACE_MS);
-    return outcome(code, terminal.stdout, terminal.stderr, folder, shown);
+    return outcome(code, terminal.stdout.toString(), terminal.stderr.toString(), folder, shown);
   } finally {
     clearTimeout(limit);
     await Promise.race([session.close(), unlessSooner(GRACE_MS)]);
@@ -112,7 +96,7 @@ export function difference(real: string, ours: string): string {
 }
 
 /** @param shown the folder as the script knows it */
-function outcome(code: number | null, out: Buffer, err: Buffer, folder: string, shown: string): string {
+function outcome(code: number | null, out: string, err: string, folder: string, shown: string): string {
   const parts = [`exit code ${code ?? "none: it did not end"}`, `stdout:\n${out}`, `stderr:\n${err}`, `files:\n${tree(folder).join("\n")}\n`];
   return parts.join("\n").replaceAll(shown, "DIR");
 }

@@ -1,0 +1,81 @@
+/**
+ * Runs a program to its end. A small process starts it: node starts programs by a copy of itself, and that of a process with all tests
+ * in it costs more than most of the thousands of programs that they run.
+ */
+import { type ChildProcess, fork } from "node:child_process";
+import { fileURLToPath } from "node:url";
+
+export interface RunOptions {
+  readonly cwd?: string;
+  /** all of it; this process's unless it is given */
+  readonly env?: NodeJS.ProcessEnv;
+  /** all that it can read; without this it reads /dev/null */
+  readonly input?: string;
+  /** then it is killed, with all that it has started */
+  readonly limitMs?: number;
+  /** of input and outputs */
+  readonly encoding?: "utf8" | "latin1";
+}
+
+export interface Errand extends RunOptions {
+  readonly id: number;
+  readonly program: string;
+  readonly args: readonly string[];
+}
+
+export interface Ended {
+  /** null: a signal ended it */
+  readonly code: number | null;
+  readonly signal: NodeJS.Signals | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+type Answer = Ended | { readonly failure: string };
+
+const waiting = new Map<number, (answer: Answer) => void>();
+let errands = 0;
+let starter: ChildProcess | undefined;
+
+function startStarter(): ChildProcess {
+  const child = fork(fileURLToPath(new URL("starter.mjs", import.meta.url)), { execArgv: [], env: {}, stdio: ["ignore", "ignore", "inherit", "ipc"] });
+  child.on("message", ({ id, ...answer }: Answer & { readonly id: number }) => waiting.get(id)?.(answer));
+  child.on("exit", () => {
+    starter = undefined;
+    for (const tell of waiting.values()) tell({ failure: "the process that starts programs has ended" });
+  });
+  return child;
+}
+
+/** The starter keeps this process alive only while an answer is awaited. */
+function holdWhileWaiting(): void {
+  for (const handle of [starter, starter?.channel]) handle?.[waiting.size > 0 ? "ref" : "unref"]();
+}
+
+/** However it ends. @throws it could not be started */
+export async function runToEnd(program: string, args: readonly string[], options: RunOptions = {}): Promise<Ended> {
+  const id = ++errands;
+  const answer = await new Promise<Answer>((resolve) => {
+    waiting.set(id, resolve);
+    starter ??= startStarter();
+    holdWhileWaiting();
+    starter.send({ id, program, args, cwd: process.cwd(), env: process.env, encoding: "utf8", ...options } satisfies Errand);
+  });
+  waiting.delete(id);
+  holdWhileWaiting();
+  if ("failure" in answer) throw new Error(answer.failure);
+  return answer;
+}
+
+/** The same without the signal, as outcomes of two programs are compared. */
+export async function outcomeOf(program: string, args: readonly string[], options?: RunOptions): Promise<Omit<Ended, "signal">> {
+  const { code, stdout, stderr } = await runToEnd(program, args, options);
+  return { code, stdout, stderr };
+}
+
+/** @throws an Error with the fields of `Ended`, unless it ends with 0 */
+export async function run(program: string, args: readonly string[], options?: RunOptions): Promise<Ended> {
+  const ended = await runToEnd(program, args, options);
+  if (ended.code === 0) return ended;
+  throw Object.assign(new Error(`${[program, ...args].join(" ")} ended with ${ended.code ?? ended.signal}\n${ended.stderr}`), ended);
+}
