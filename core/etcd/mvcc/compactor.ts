@@ -17,7 +17,10 @@ export class CompactionStoppedError extends Error {
   readonly code = "mvcc.compaction_stopped";
 }
 
-/** Revisions to delete, in the order of the backend, so that each batch touches few pages. */
+/**
+ * Revisions to delete, oldest first. Whoever reads the file between two batches, after a crash or as a snapshot, counts a key's versions
+ * anew behind each tombstone: none may outlast the puts that follow it.
+ */
 export class DroppedRevisions {
   private readonly packed: number[] = [];
   private readonly tombstones: number[] = [];
@@ -30,11 +33,19 @@ export class DroppedRevisions {
     else this.packed.push(packed);
   }
 
-  *keys(): IterableIterator<Buffer> {
-    yield* unpack(this.packed, false);
-    yield* unpack(this.tombstones, true);
-    yield* this.spelled;
+  keys(): IterableIterator<Buffer> {
+    const spelled = this.spelled.sort((a, b) => a.compare(b));
+    return merged(unpack(this.packed, false), merged(unpack(this.tombstones, true), spelled.values()));
   }
+}
+
+function* merged(some: IterableIterator<Buffer>, others: IterableIterator<Buffer>): IterableIterator<Buffer> {
+  let other = others.next();
+  for (const one of some) {
+    for (; other.done !== true && other.value.compare(one) < 0; other = others.next()) yield other.value;
+    yield one;
+  }
+  for (; other.done !== true; other = others.next()) yield other.value;
 }
 
 function* unpack(packed: readonly number[], dead: boolean): IterableIterator<Buffer> {

@@ -6,7 +6,7 @@ import { EMPTY, Reader } from "../../ground/proto/wire.ts";
 import { keyString } from "./key-range.ts";
 import { SUB_MAX } from "./keys/key-table.ts";
 import { Keyspace } from "./keyspace.ts";
-import { finishedCompactKey, scheduledCompactKey } from "./compactor.ts";
+import { DroppedRevisions, finishedCompactKey, scheduledCompactKey } from "./compactor.ts";
 import { isRevision, isTombstone, mainOf, subOf } from "./revision.ts";
 
 export interface RestoredKeyspace {
@@ -16,6 +16,8 @@ export interface RestoredKeyspace {
   readonly compactRevision: number;
   /** a compaction that was begun and not finished; 0: none */
   readonly unfinishedCompaction: number;
+  /** what that one still has to delete beside what the index gives up */
+  readonly strays: DroppedRevisions;
   /** key (one char a byte) to the lease of its last live record */
   readonly leases: ReadonlyMap<string, bigint>;
 }
@@ -27,6 +29,8 @@ export async function restoreKeyspace(backend: Backend, cacheBytes: number): Pro
   const finished = readMark(backend, finishedCompactKey) ?? -1;
   const scheduled = readMark(backend, scheduledCompactKey) ?? 0;
   let revision = Math.max(1, finished, scheduled);
+  const unfinishedCompaction = scheduled > finished ? scheduled : 0;
+  const strays = new DroppedRevisions();
   const { index } = keyspace;
   await backend.walk("key", (bytes, keyStart, valueStart, valueEnd) => {
     const main = mainOf(bytes, keyStart);
@@ -34,13 +38,15 @@ export async function restoreKeyspace(backend: Backend, cacheBytes: number): Pro
     if (!isRevision(bytes, keyStart, valueStart) || sub > SUB_MAX) throw noRevision("key", bytes.subarray(keyStart, valueStart));
     const dead = isTombstone(bytes, keyStart, valueStart);
     const { key, createRevision, version, lease } = withoutValue(bytes, valueStart, valueEnd);
+    // Earlier releases deleted tombstones last. The put behind such a one need not be the first of its key: it says itself which it is.
+    if (dead && main < unfinishedCompaction && index.count(key, EMPTY, main) === 0) return strays.add(main, sub, dead);
     const entry = index.record(key, main, sub, dead, createRevision, version);
     if (!dead && lease !== 0n) leases.set(keyString(key), lease);
     else if (leases.size > 0 && index.table.lease(entry) !== 0n) leases.delete(keyString(key));
     index.table.setLease(entry, lease);
     revision = Math.max(revision, main);
   });
-  return { keyspace, revision, compactRevision: finished, unfinishedCompaction: scheduled > finished ? scheduled : 0, leases };
+  return { keyspace, revision, compactRevision: finished, unfinishedCompaction, strays, leases };
 }
 
 /** @throws RecordError */

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { Lessor } from "../lease/lessor.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
 import { crc32c } from "../../ground/platform/crc32c.ts";
@@ -144,6 +144,36 @@ describe("store", () => {
       ]);
     expect([...backend.entries("key")]).toHaveLength(1);
     expect(again.revision()).toBe(6);
+  });
+
+  it("deletes what is compacted oldest first, whatever its kind", async () => {
+    const backend = new MemoryBackend();
+    const store = await newStore(backend);
+    for (const key of ["a", "b"]) {
+      // more in one revision than fit into one number with it
+      const transaction = store.write();
+      for (let count = 0; count < 4100; count++) transaction.put(bytes(`${key}${count}`), none, 0n);
+      transaction.end();
+      remove(store, key, open);
+    }
+    const records = [...backend.entries("key")].map(({ key }) => key.toString("hex"));
+    const deleted = vi.spyOn(backend, "delete");
+    await store.compact(put(store, "c", ""));
+    expect(deleted.mock.calls.map(([, key]) => key.toString("hex"))).toEqual(records);
+  });
+
+  it.each([1, 2, 3, 4, 5, 6, 7])("knows a key's version where an earlier release, which deleted tombstones last, was stopped after %i records", async (cut) => {
+    const backend = new MemoryBackend();
+    const store = await newStore(backend);
+    for (const step of "pdpdpppp") void (step === "p" ? put(store, "a", "") : remove(store, "a"));
+    store.close();
+    backend.put("meta", bytes("scheduledCompactRev"), encodeRevision(9, 0));
+    const order = [...[2, 4, 6, 7, 8].map((main) => encodeRevision(main, 0)), ...[3, 5].map((main) => encodeRevision(main, 0, true))];
+    for (const key of order.slice(0, cut)) backend.delete("key", key);
+    const again = await newStore(backend);
+    put(again, "a", "");
+    expect(show(again.range(none, open, everything))).toEqual(["a= c6 m10 v5"]);
+    await expect.poll(() => [...backend.entries("key")].map(({ key }) => key)).toEqual([encodeRevision(9, 0), encodeRevision(10, 0)]);
   });
 });
 

@@ -195,9 +195,8 @@ export class MvccStore implements Store {
     if (puts + deletes + ranges > 1) meters.txns++;
   }
 
-  private scheduleCompaction(revision: number, before: Promise<unknown>[] = []): Promise<void> {
+  private scheduleCompaction(revision: number, before: Promise<unknown>[] = [], dropped = new DroppedRevisions()): Promise<void> {
     this.compacted = revision;
-    const dropped = new DroppedRevisions();
     const begun = this.options.clock.monotonic();
     this.keyspace.index.compact(revision, (main, sub, dead) => dropped.add(main, sub, dead));
     this.meters.indexCompaction.observe(this.options.clock.monotonic() - begun);
@@ -234,7 +233,7 @@ export class MvccStore implements Store {
     for (const [key, lease] of restored.leases) this.reattach(lease, key);
     if (restored.unfinishedCompaction === 0) return;
     this.options.compactions?.resumed(restored.unfinishedCompaction);
-    this.scheduleCompaction(restored.unfinishedCompaction).catch((error: unknown) => {
+    this.scheduleCompaction(restored.unfinishedCompaction, [], restored.strays).catch((error: unknown) => {
       if (!(error instanceof CompactionStoppedError)) this.options.warn?.("failed to resume compaction", { error });
     });
   }

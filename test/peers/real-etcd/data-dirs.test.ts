@@ -164,4 +164,25 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
       await member.stop("SIGTERM");
     }
   });
+
+  it.skipIf(!isBuilt(release))("keeps the version of a key that was deleted and put again, when ours is killed in the midst of a compaction", async () => {
+    await cluster.startNew([false], ["--compaction-batch-limit=3", "--compaction-sleep-interval=1h"]);
+    const [ours] = cluster.members as [MemberProcess];
+    const key = b("again");
+    await withClient(ours, async (client) => {
+      for (const step of "pdpppppp") await (step === "p" ? client.put({ key }) : client.deleteRange({ key }));
+      await client.compact({ revision: 9 });
+      await expect
+        .poll(async () => (await fetch(`${ours.clientUrl}/metrics`)).text())
+        .toContain("etcd_debugging_mvcc_db_compaction_pause_duration_milliseconds_count 1");
+    });
+    await ours.stop("SIGKILL");
+
+    const real = await open(release.etcd);
+    expect(real.output).toContain("resume scheduled compaction");
+    await withClient(real, async (client) => {
+      await client.put({ key });
+      expect((await client.range({ key })).kvs).toMatchObject([{ createRevision: 4, version: 7 }]);
+    });
+  });
 });
