@@ -67,7 +67,7 @@ export class MaintenanceRequests {
     const before = state.backend.size();
     const begun = clock.monotonic();
     log.info("starting defragment");
-    await state.backend.defragment();
+    await state.withDatabase((backend) => backend.defragment());
     const took = clock.monotonic() - begun;
     log.info("finished defragment", { took: `${took}ms`, "current-db-size-bytes-diff": state.backend.size() - before });
     telemetry.happening("defragmented", this.parts.standing.term, `defragmented its database from ${before} to ${state.backend.size()} bytes`);
@@ -77,20 +77,21 @@ export class MaintenanceRequests {
   async hash(): Promise<pb.HashResponse> {
     const { state, meters, clock } = this.parts;
     const begun = clock.monotonic();
-    const hash = await state.backend.hash((bucket, key) => bucket === "meta" && notHashed.has(key.toString()));
+    const hash = await state.withDatabase((backend) => backend.hash((bucket, key) => bucket === "meta" && notHashed.has(key.toString())));
     meters.store.hash.observe((clock.monotonic() - begun) / 1000);
     return pb.HashResponse.create({ hash });
   }
 
   async hashKv(request: pb.HashKVRequest): Promise<pb.HashKVResponse> {
-    const { hash, revision, compactRevision } = await this.parts.state.store.hashKv(request.revision);
+    const { state } = this.parts;
+    const { hash, revision, compactRevision } = await state.withDatabase(() => state.store.hashKv(request.revision));
     return pb.HashKVResponse.create({ hash, compactRevision, hashRevision: revision });
   }
 
   snapshot(): Promise<DatabaseStream> {
     const { log, state } = this.parts;
     log.info("sending database snapshot to client", { "total-bytes": state.backend.size() });
-    return state.backend.snapshot();
+    return state.withDatabase((backend) => backend.snapshot());
   }
 
   async moveLeader(request: pb.MoveLeaderRequest, context: RequestContext): Promise<pb.MoveLeaderResponse> {

@@ -4,7 +4,7 @@
  * database has what they stand for. In memory: the log is cut behind a catch-up distance, so that slow followers mostly
  * get entries. For those too far behind: the database itself, as of exactly the applied index.
  */
-import type { BackendOptions } from "../backend/backend.ts";
+import type { Backend, BackendOptions } from "../backend/backend.ts";
 import { decodeV2Snapshot } from "../membership/v2-snapshot.ts";
 import type { Transport } from "../peer/transport.ts";
 import type { Meters } from "../../ground/platform/meters.ts";
@@ -181,14 +181,18 @@ export class Snapshots {
     const { index, term, confState } = snapshot.metadata;
     if (index <= this.applying.index) throw new Error(`unexpected leader snapshot from outdated index ${index}; applied is ${this.applying.index}`);
     await this.saving;
-    const backend = await openReceived(disk, clock, snapshotter, names, { index }, backendOptions);
-    log.info("applySnapshot: opened snapshot backend");
-    const old = consistentTermOf(backend) === undefined;
-    await state.replace(backend, index, term);
+    let old = false;
+    const open = async (): Promise<Backend> => {
+      const backend = await openReceived(disk, clock, snapshotter, names, { index }, backendOptions);
+      log.info("applySnapshot: opened snapshot backend");
+      old = consistentTermOf(backend) === undefined;
+      return backend;
+    };
+    await state.replace(open, index, term);
     // a 3.4 leader keeps its membership beside the database
     if (old && snapshot.data !== undefined && snapshot.data.length > 0) state.cluster.recoverFromV2(decodeV2Snapshot(snapshot.data));
     state.consistentIndex.setConfState(confState);
-    await backend.commit();
+    await state.backend.commit();
     this.applying.restored(index, term, confState);
     this.diskIndex = index;
     this.memoryIndex = index;

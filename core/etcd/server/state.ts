@@ -53,6 +53,10 @@ export class MemberState {
   }
 
   readonly applier: Applier;
+  /** what `withDatabase` has begun */
+  private readonly uses = new Set<Promise<unknown>>();
+  /** never rejects */
+  private replacing: Promise<unknown> | undefined;
 
   static async open(options: StateOptions, backend: Backend): Promise<MemberState> {
     const { member, clock, log } = options;
@@ -106,10 +110,29 @@ export class MemberState {
   }
 
   /**
-   * Goes over to a received database. Leases first, because reading the store attaches its keys to them.
+   * For work on the database that takes its time: no received one takes its place meanwhile (etcd's `bemu`). A defragmentation would give
+   * the name of the file back to what it held before.
+   */
+  async withDatabase<T>(work: (backend: Backend) => Promise<T>): Promise<T> {
+    while (this.replacing !== undefined) await this.replacing;
+    const use = work(this.current);
+    this.uses.add(use);
+    return use.finally(() => this.uses.delete(use));
+  }
+
+  /**
+   * Goes over to a received database.
+   * @param open gives it the name of the present one
    * @param index of the snapshot that it came with: what it holds counts as applied up to there
    */
-  async replace(backend: Backend, index: number, term: number): Promise<void> {
+  async replace(open: () => Promise<Backend>, index: number, term: number): Promise<void> {
+    const replaced = Promise.allSettled(this.uses).then(async () => this.goOver(await open(), index, term));
+    this.replacing = Promise.allSettled([replaced]).then(() => (this.replacing = undefined));
+    return replaced;
+  }
+
+  /** Leases first, because reading the store attaches its keys to them. */
+  private async goOver(backend: Backend, index: number, term: number): Promise<void> {
     const old = this.current;
     const { log } = this.options;
     this.current = backend;
