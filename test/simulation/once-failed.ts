@@ -12,4 +12,8 @@ export const onceFailed: readonly { readonly scene: string; readonly seed: numbe
   { scene: "killed-then-power-cut", seed: 4 },
   // a member's own snapshot was recorded behind the leader's, and it never started again
   { scene: "chance", seed: 1_229_102_910 },
+  // a defragmentation took the place of a received database, and the member went on with the old keys
+  { scene: "chores-at-once", seed: 16 },
+  // a member that started in the midst of a compaction counted a key's versions anew
+  { scene: "other-settings", seed: 62 },
 ];

@@ -16,9 +16,13 @@ export interface Load {
   readonly avoided: Set<Host>;
   /** how long a client waits for an answer */
   patienceMs: number;
+  /** the share of requests that put or delete many keys at once; absent: none */
+  bulk?: number;
 }
 
 const keyCount = 6;
+/** Groups of keys that are written together, and their size, which is the most that a transaction may have. */
+const [bulkCount, bulkSize] = [12, 128];
 const bytes = (text: string): Buffer => Buffer.from(text);
 const textOf = (value: Buffer | undefined): string | undefined => value?.toString();
 
@@ -61,11 +65,12 @@ export class Client {
   }
 
   private act(): Promise<void> {
+    if (this.load.bulk !== undefined && this.world.random.float() < this.load.bulk) return this.bulk();
     const what = this.world.random.below(100);
     if (what < 45) return this.put();
     if (what < 65) return this.get(this.world.random.below(4) === 0);
     if (what < 77) return this.swap();
-    if (what < 83) return this.putTwo();
+    if (what < 83) return this.putAll(["pair/a", "pair/b"]);
     if (what < 89) return this.remove();
     if (what < 97) return this.useLease();
     return this.compact();
@@ -157,9 +162,9 @@ export class Client {
     }
   }
 
-  /** Two keys at once: seen together or not at all. */
-  private async putTwo(): Promise<void> {
-    const changes = ["pair/a", "pair/b"].map((key): KeyValue => ({ key, value: this.history.freshValue() }));
+  /** Keys at once: seen together or not at all. @param padding makes the first value longer */
+  private async putAll(keys: readonly string[], padding = 0): Promise<void> {
+    const changes = keys.map((key, at): KeyValue => ({ key, value: this.history.freshValue() + ".".repeat(at === 0 ? padding : 0) }));
     const operation = this.history.begin(
       this.name,
       `txn ${changes.map(({ key, value }) => `put ${key} ${value}`).join("; ")}`,
@@ -169,6 +174,22 @@ export class Client {
     const success = changes.map(({ key, value }) => pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key: bytes(key), value: bytes(value!) }) }));
     const answer = await this.call(operation, (server, context) => server.kv.txn(pb.TxnRequest.create({ success }), context));
     if (answer !== undefined) operation.revision = answer.header!.revision;
+  }
+
+  private async bulk(): Promise<void> {
+    const { random, timeline } = this.world;
+    const prefix = `bulk/${random.below(bulkCount)}`;
+    const keys = Array.from({ length: bulkSize }, (_, at) => `${prefix}/${at}`);
+    // now and then a value that is larger than a page, and than a file of the log
+    if (random.below(5) > 0) return this.putAll(keys, random.below(8) === 0 ? random.below(40_000) : 0);
+    const gone = (key: string): KeyValue => ({ key, value: undefined });
+    const operation = this.history.begin(this.name, `del --prefix ${prefix}/`, timeline.now, keys.map(gone));
+    const request = pb.DeleteRangeRequest.create({ key: bytes(`${prefix}/`), rangeEnd: bytes(`${prefix}0`), prevKv: true });
+    const answer = await this.call(operation, (server, context) => server.kv.deleteRange(request, context));
+    if (answer === undefined) return;
+    operation.revision = answer.header!.revision;
+    operation.found = answer.prevKvs.map(({ key, value }) => ({ key: key.toString(), value: value.toString() }));
+    operation.changes = operation.found.map(({ key }) => gone(key));
   }
 
   private async remove(): Promise<void> {

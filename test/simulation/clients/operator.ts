@@ -118,6 +118,14 @@ export class Operator {
     );
   }
 
+  /** etcdctl alarm disarm: once for each that there is. They may come again. */
+  async disarm(): Promise<void> {
+    await this.command("alarm disarm", async ({ maintenance }, context) => {
+      const { alarms } = await maintenance.alarm(pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.GET }), context);
+      for (const alarm of alarms) await maintenance.alarm(pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.DEACTIVATE, ...alarm }), context);
+    });
+  }
+
   /** Turns auth on, for users who show certificates. All may do everything, until `allow` says otherwise. */
   async secure(users: readonly string[]): Promise<void> {
     const options = UserAddOptions.create({ noPassword: true });

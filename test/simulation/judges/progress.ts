@@ -1,4 +1,5 @@
 /** What a mended cluster still lacks: all members up, equal, and as the ledger says; leases that nobody renews gone; watchers told. */
+import { AlarmType } from "../../../core/ground/proto/gen/etcdserverpb.ts";
 import type { History } from "../clients/history.ts";
 import type { Watcher } from "../clients/watcher.ts";
 import type { World } from "../world/world.ts";
@@ -27,6 +28,7 @@ export async function lackOf(world: World, ledger: Ledger, history: History, wat
     );
   }
   for (const { name, state } of hosts) {
+    if (state!.alarms.list(AlarmType.CORRUPT).length > 0) throw new Violation("no false alarm", `${name} has the alarm CORRUPT, and all hold the same`);
     const { kvs } = state!.store.range(Buffer.from([0]), Buffer.from([0]), { limit: 0, revision: 0, countOnly: false });
     const held = new Map(kvs.map(({ key, value }) => [key.toString(), value.toString()]));
     for (const key of new Set([...held.keys(), ...ledger.keys()])) {

@@ -137,7 +137,7 @@ export class Host {
       segmentBytes,
       connect: ({ host, keepAlive }: Destination) => network.connect(this.name, nameAt(host), keepAlive),
     };
-    startMember({ ...memberOptions(this.name, this.world.founders), ...this.settings }, environment).then(
+    startMember({ ...memberOptions(this.name, this.world.founders), ...this.world.settings, ...this.settings }, environment).then(
       (running) => {
         if (!alive()) return;
         this.running = running;

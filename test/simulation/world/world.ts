@@ -38,6 +38,8 @@ export interface WorldOptions {
 
 export class World {
   readonly timeline = new Timeline();
+  /** what all members are started with, unless their host says otherwise */
+  readonly settings: Host["settings"] = {};
   readonly random: Random;
   readonly network: Network;
   readonly digest = new Digest();

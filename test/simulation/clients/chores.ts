@@ -1,0 +1,95 @@
+/** What cron jobs and monitoring ask of members, without waiting for each other. Each ends well, unless its member's process ends first. */
+import { openBackend } from "../../../core/etcd/backend/open-backend.ts";
+import type { RequestContext } from "../../../core/etcd/server/api.ts";
+import type { MemberServer } from "../../../core/etcd/server/etcd-server.ts";
+import { SimulatedDisk } from "../../../core/ground/platform/simulated-disk.ts";
+import { EtcdError } from "../../../core/ground/proto/errors.ts";
+import type { CompactionRequest } from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import { lastRevision } from "../../../core/programs/etcdutl/restore-member.ts";
+import { Violation } from "../judges/violation.ts";
+import type { Stage } from "../stage.ts";
+import type { Host } from "../world/host.ts";
+
+const patienceMs = 60_000;
+const anybody = (signal = new AbortController().signal): RequestContext => ({ signal, token: undefined });
+
+export class Chores {
+  private readonly begun = new Set<{ readonly what: string; readonly host: Host; readonly life: number }>();
+  /** who was told to end may refuse what it is at */
+  private readonly ending = new Map<Host, number>();
+
+  constructor(private readonly stage: Stage) {}
+
+  defragment(host: Host): void {
+    this.begin("defrag", host, ({ maintenance }) => maintenance.defragment());
+  }
+
+  compact(host: Host, request: CompactionRequest): void {
+    this.begin(`compaction ${request.revision}`, host, ({ kv }) =>
+      kv.compact(request, anybody()).catch((error: unknown) => {
+        // others compact too, and it goes through raft, which takes nothing while a leader hands over
+        if (!(error instanceof EtcdError) && (error as Error).message !== "raft proposal dropped") throw error;
+      }),
+    );
+  }
+
+  moveLeader(from: Host, to: Host): void {
+    const targetID = to.member?.memberId;
+    if (targetID === undefined) return;
+    const patience = new AbortController();
+    this.stage.world.timeline.after(2000, () => patience.abort());
+    // who leads, and who can, changes all the time: it is only to end
+    this.begin(`move-leader ${to.name}`, from, ({ maintenance }) => maintenance.moveLeader({ targetID }, anybody(patience.signal)).catch(() => undefined));
+  }
+
+  hash(host: Host): void {
+    this.begin("hashes", host, ({ maintenance }) => Promise.all([maintenance.hash(), maintenance.hashKv({ revision: 0 })]));
+  }
+
+  /** @param pauseMs its client reads nothing for so long */
+  backUp(host: Host, pauseMs: number): void {
+    const { timeline, random } = this.stage.world;
+    this.begin("snapshot save", host, async (member) => {
+      const least = member.revision();
+      const database = await member.maintenance.snapshot();
+      await new Promise<void>((resolve) => timeline.after(pauseMs, resolve));
+      const parts: Buffer[] = [];
+      for await (const part of database.read()) parts.push(Buffer.from(part));
+      database.release();
+      const disk = new SimulatedDisk(random);
+      disk.plant("/backup.db", Buffer.concat(parts));
+      const backend = await openBackend(disk, timeline.clock(), "/backup.db", { readOnly: true });
+      await backend.hash(() => false);
+      await backend.close();
+      // an empty store is at 1
+      const revision = Math.max(1, await lastRevision(disk, "/backup.db"));
+      if (revision < least) throw new Error(`it holds revision ${revision}, and its member had ${least} when it was asked`);
+    });
+  }
+
+  shutDown(host: Host): void {
+    this.ending.set(host, host.life);
+    this.begin("SIGTERM", host, () => host.shutDown());
+  }
+
+  /** @throws Violation */
+  async done(): Promise<void> {
+    const left = (): string[] => [...this.begun].filter(({ host, life }) => host.life === life).map(({ what, host }) => `${what} on ${host.name}`);
+    if (!(await this.stage.perhaps(() => left().length === 0, patienceMs)))
+      throw new Violation("progress", `${left().join(", ")}: not within ${patienceMs / 1000} s`);
+  }
+
+  private begin(what: string, host: Host, work: (member: MemberServer) => Promise<unknown>): void {
+    const { member, life } = host;
+    if (member === undefined) return;
+    const chore = { what, host, life };
+    this.begun.add(chore);
+    this.stage.world.note(host, `is asked for ${what}`);
+    void work(member)
+      .catch((error: Error) => {
+        if (host.life === life && this.ending.get(host) !== life)
+          this.stage.break(new Violation("a healthy member does its chores", `${what} on ${host.name}: ${error.message}`));
+      })
+      .finally(() => this.begun.delete(chore));
+  }
+}
