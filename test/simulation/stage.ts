@@ -107,10 +107,8 @@ export class Stage {
    */
   async restore({ file, least }: Backup, bump = 0): Promise<void> {
     await this.finish();
-    const { world, ledger: lost } = this;
-    for (const watcher of this.watchers) watcher.stop();
-    for (const host of this.hosts) host.stop(this.one(["kill", "crash"]));
-    [this.history, this.ledger, this.elections, this.clients, this.watchers] = [new History(), new Ledger(), new Elections(), [], []];
+    const { world } = this;
+    const lost = this.loseAll();
     const revision = await this.operator.restore(file, bump, (changes) => (this.chance(0.3) ? this.some(1, changes) : undefined));
     if (revision < least || revision > lost.last)
       throw new Violation("a snapshot holds what its member had", `revision ${revision}, and its member had ${least} when it was asked`);
@@ -119,6 +117,46 @@ export class Stage {
     for (const host of this.hosts) host.start();
     await this.whenFounded();
     this.serve();
+  }
+
+  /**
+   * All members die as they are, and one goes on alone with --force-new-cluster. It may lack the last writes, but holds what the cluster
+   * once held.
+   * @param deaths so often it dies in its first moments, and is started so again
+   */
+  async forceNewCluster(survivor: Host, deaths: number): Promise<void> {
+    const { world, history } = this;
+    this.quiet();
+    const lost = this.loseAll();
+    checkHistory(history, lost);
+    for (const host of this.hosts.filter((one) => one !== survivor)) world.retire(host);
+    // what it applies again belongs to the old cluster
+    this.ledger = lost;
+    this.heal();
+    survivor.settings = { ...survivor.settings, forceNewCluster: true };
+    for (let left = deaths; left > 0; left--) {
+      survivor.start();
+      await this.pass(this.some(0, 20 * survivor.syncMs));
+      survivor.stop(this.one(["kill", "crash"]));
+      // each such start drops what is not known to be committed
+      this.elections = new Elections();
+    }
+    survivor.start();
+    await this.until(`${survivor.name} leads alone`, () => survivor.leads && survivor.state!.cluster.members().length === 1, 15_000);
+    const revision = survivor.member!.revision();
+    world.note(undefined, `goes on from revision ${revision} of ${lost.last}`);
+    this.ledger = new Ledger();
+    this.ledger.goOnFrom(revision, lost.heldAt(revision));
+    this.serve();
+  }
+
+  /** All members die, and the judges begin anew. @returns what was written until then */
+  private loseAll(): Ledger {
+    const { ledger } = this;
+    for (const watcher of this.watchers) watcher.stop();
+    for (const host of this.hosts) host.stop(this.one(["kill", "crash"]));
+    [this.history, this.ledger, this.elections, this.clients, this.watchers] = [new History(), new Ledger(), new Elections(), [], []];
+    return ledger;
   }
 
   private whenFounded(): Promise<void> {
