@@ -181,6 +181,19 @@ describe.skipIf(program === undefined)(
       expect(await differences(CHANGES)).toEqual([]);
     });
 
+    it("the lowest ports are kept for those who name them", async () => {
+      // drawn from the whole range, some of so many would be among its lowest 62 in all but 1 of 10,000 runs
+      const ports = Array.from({ length: 300 }, (_, at) => ({ name: `p${at}`, port: at + 1 }));
+      const path = "/api/v1/namespaces/default/services";
+      const answers = await servers.both({ method: "POST", path, body: { metadata: { name: "many" }, spec: { type: "NodePort", ports } } });
+      await servers.both({ method: "DELETE", path: `${path}/many` });
+      for (const { body } of answers) {
+        const given = (body as { spec: { ports: { nodePort: number }[] } }).spec.ports.map(({ nodePort }) => nodePort);
+        expect(new Set(given).size).toBe(300);
+        expect(Math.min(...given)).toBeGreaterThanOrEqual(30062);
+      }
+    });
+
     it("what is out of date or hardly meant is warned of alike", async () => {
       expect.soft(await differences(WARNINGS_GROUND)).toEqual([]);
       expect(await differences(WARNINGS)).toEqual([]);

@@ -151,3 +151,8 @@ export function tooLargeResourceVersion(asked: number, current: number): ApiErro
 export function internal(message: string, options?: ErrorOptions): ApiError {
   return new ApiError(500, "", message, undefined, options);
 }
+
+/** What Kubernetes itself calls an internal error. */
+export function internalError(message: string, options?: ErrorOptions): ApiError {
+  return new ApiError(500, "InternalError", `Internal error occurred: ${message}`, { causes: [{ message }] }, options);
+}

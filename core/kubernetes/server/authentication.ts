@@ -4,7 +4,7 @@
  */
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import type { DetailedPeerCertificate, TLSSocket } from "node:tls";
-import { ApiError, unauthorized } from "./api-error.ts";
+import { internalError, unauthorized } from "./api-error.ts";
 import { ANONYMOUS, type Authorize, certificateUser, type User } from "./identity.ts";
 import { textAt } from "./kube-object.ts";
 import type { Find, Judgement, ServiceAccountTokens } from "./service-account-tokens.ts";
@@ -171,7 +171,7 @@ export async function actingAs(
     if (header.startsWith("impersonate-extra-")) extra[decodeURIComponent(header.slice("impersonate-extra-".length))] = headerValues(headers, header);
   const others = groups.length > 0 || uid !== "" || Object.keys(extra).length > 0;
   if (name === "") {
-    if (others) throw new ApiError(500, "InternalError", "Internal error occurred: requested groups, uid or extra without impersonating a user");
+    if (others) throw internalError("requested groups, uid or extra without impersonating a user");
     return user;
   }
   const may = async (group: string, resource: string, subresource: string, namespace: string, whom: string): Promise<void> => {

@@ -1,4 +1,5 @@
 /** Addresses of services: a free one of --service-cluster-ip-range (kubernetes pkg/registry/core/service). IPv4. */
+import { freePlace, keptOf } from "./bands.ts";
 
 export class ClusterIps {
   private readonly base: number;
@@ -29,13 +30,9 @@ export class ClusterIps {
 
   /** @param draw from 0 up to 1. @returns undefined where all are taken */
   free(taken: ReadonlySet<string>, draw: () => number): string | undefined {
-    const count = this.size - 2;
-    const start = Math.floor(draw() * count);
-    for (let step = 0; step < Math.min(count, taken.size + 2); step++) {
-      const address = this.text(1 + ((start + step) % count));
-      if (!taken.has(address) && address !== this.first) return address;
-    }
-    return undefined;
+    // neither the network's own address nor its broadcast is a place
+    const place = freePlace(this.size - 2, keptOf(this.size, 16, 256), (at) => at > 0 && !taken.has(this.text(at + 1)), draw);
+    return place === undefined ? undefined : this.text(place + 1);
   }
 
   private text(offset: number): string {

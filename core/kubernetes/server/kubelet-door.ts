@@ -6,7 +6,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { type ConnectionOptions, connect, type TLSSocket } from "node:tls";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import type { KubeObject } from "../schema/index.ts";
-import { ApiError, badRequest, internal } from "./api-error.ts";
+import { ApiError, badRequest, internal, internalError } from "./api-error.ts";
 import { isMap, listAt, numberAt, textAt } from "./kube-object.ts";
 
 export interface KubeletCredentials {
@@ -126,7 +126,7 @@ async function refusalOf(code: number, answer: IncomingMessage): Promise<ApiErro
   for await (const part of answer) parts.push(part as Buffer);
   const text = Buffer.concat(parts).toString("utf8").trim();
   if (code === 400) return badRequest(text);
-  return code === 500 ? internal(`Internal error occurred: ${text}`) : new ApiError(code, "", text);
+  return code === 500 ? internalError(text) : new ApiError(code, "", text);
 }
 
 /** As Go's net package puts it. */

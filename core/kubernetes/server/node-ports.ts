@@ -1,4 +1,5 @@
 /** The ports of services on the nodes: --service-node-port-range (kubernetes pkg/registry/core/service/portallocator). */
+import { freePlace, keptOf } from "./bands.ts";
 
 export const USUAL_NODE_PORTS = "30000-32767";
 
@@ -27,11 +28,8 @@ export class NodePorts {
 
   /** @param draw from 0 up to 1. @returns undefined where all are taken */
   free(taken: ReadonlySet<number>, draw: () => number): number | undefined {
-    const start = Math.floor(draw() * this.count);
-    for (let step = 0; step < this.count; step++) {
-      const port = this.first + ((start + step) % this.count);
-      if (port !== 0 && !taken.has(port)) return port;
-    }
-    return undefined;
+    const { first, count } = this;
+    const place = freePlace(count, keptOf(count, 32, 128), (at) => first + at !== 0 && !taken.has(first + at), draw);
+    return place === undefined ? undefined : first + place;
   }
 }

@@ -3,7 +3,7 @@
  * nowhere. Kubernetes' pkg/registry/authorization and pkg/registry/authentication.
  */
 import type { Clock } from "../../ground/platform/clock.ts";
-import { badRequest, internal } from "./api-error.ts";
+import { badRequest, internalError } from "./api-error.ts";
 import type { Authentication } from "./authentication.ts";
 import { type Attributes, type Authorize, type Rules, type User } from "./identity.ts";
 import { isMap, type JsonMap, listAt, textAt, timeText } from "./kube-object.ts";
@@ -80,7 +80,7 @@ export class Reviews {
     try {
       judged = await this.options.authentication.judge(token, asked);
     } catch (error) {
-      throw internal(`Internal error occurred: ${(error as Error).message}`, { cause: error });
+      throw internalError((error as Error).message, { cause: error });
     }
     if (judged === undefined) return { user: {}, error: "invalid bearer token" };
     if ("failure" in judged)

@@ -1,7 +1,7 @@
 /** A service gets its address and its ports on the nodes (kubernetes pkg/registry/core/service). */
 import { isIP } from "node:net";
 import type { KubeObject } from "../../schema/index.ts";
-import { type ApiError, internal, invalid } from "../api-error.ts";
+import { type ApiError, internalError, invalid } from "../api-error.ts";
 import type { ClusterIps } from "../cluster-ips.ts";
 import { isMap, type JsonMap, listAt, numberAt, textAt } from "../kube-object.ts";
 import type { NodePorts } from "../node-ports.ts";
@@ -75,7 +75,7 @@ export class ServiceAddresses {
     const taken = new Set(others.map((one) => textAt(one, "spec.clusterIP")));
     if (asked === "") {
       const address = this.ways.ips.free(taken, this.ways.draw);
-      if (address === undefined) throw internal("failed to allocate a serviceIP: range is full");
+      if (address === undefined) throw internalError("failed to allocate a serviceIP: range is full");
       spec["clusterIP"] = address;
     } else if (isIP(asked) !== 0) {
       const failure = (why: string): ApiError => refusal(write, "spec.clusterIPs", `[]string{"${asked}"}`, `failed to allocate IP ${asked}: ${why}`);
@@ -105,7 +105,7 @@ export class ServiceAddresses {
     }
     const free = (): number => {
       const port = nodePorts.free(new Set([...taken, ...nodePortsOf(service)]), draw);
-      if (port === undefined) throw internal("failed to allocate a nodePort: range is full");
+      if (port === undefined) throw internalError("failed to allocate a nodePort: range is full");
       return port;
     };
     // one port for TCP and for UDP is one on the nodes too

@@ -3,7 +3,7 @@
  * cannot answer, as pods are pretended: its failurePolicy decides, just as at work when its pods are down.
  */
 import { jsonPatch, type KubeObject } from "../../schema/index.ts";
-import { ApiError } from "../api-error.ts";
+import { ApiError, internalError } from "../api-error.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "../kube-object.ts";
 import { matchesLabels, selectorOf } from "../selectors.ts";
 import { evaluator, typed } from "./cel.ts";
@@ -33,8 +33,7 @@ export async function askWebhooks(stage: "mutating" | "validating", write: Write
     } catch (error) {
       if (error instanceof ApiError) throw error;
       if (hook["failurePolicy"] === "Ignore") continue;
-      const message = `failed calling webhook ${JSON.stringify(name)}: ${(error as Error).message}`;
-      throw new ApiError(500, "InternalError", `Internal error occurred: ${message}`, { causes: [{ message }] });
+      throw internalError(`failed calling webhook ${JSON.stringify(name)}: ${(error as Error).message}`);
     }
     for (const warning of listAt(response, "warnings")) write.context.warn(String(warning));
     if (at(response, "allowed") !== true) {
