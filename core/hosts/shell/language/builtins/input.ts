@@ -13,8 +13,8 @@ const NEWLINE = 10;
 
 interface Piece {
   readonly bytes: Buffer;
-  /** undefined: the input ended, or the time was up */
-  readonly end: "found" | "count" | undefined;
+  /** "cut": the time was up, or somebody wants it to end; undefined: the input ended */
+  readonly end: "found" | "count" | "cut" | undefined;
 }
 
 /** Bytes up to `end`, or so many of them; what comes behind stays for who reads next. */
@@ -22,11 +22,10 @@ async function upTo(process: Process, file: OpenFile, end: number, count: number
   const parts: Buffer[] = [];
   for (let size = 0; ;) {
     const chunk = await process.read(file, signal).catch((error: unknown) => {
-      // its time was up, or somebody wants it to end
-      if (signal.aborted) return undefined;
+      if (signal.aborted) return "cut" as const;
       throw error;
     });
-    if (chunk === undefined) return { bytes: Buffer.concat(parts), end: undefined };
+    if (chunk === undefined || chunk === "cut") return { bytes: Buffer.concat(parts), end: chunk };
     const found = end < 0 ? -1 : chunk.indexOf(end);
     const left = count - size;
     if (found >= 0 && found < left) {
@@ -40,7 +39,7 @@ async function upTo(process: Process, file: OpenFile, end: number, count: number
     parts.push(chunk);
     mustFit((size += chunk.length));
     // an input that always has more lets nobody wait, and so nobody see the signal
-    if (signal.aborted) return { bytes: Buffer.alloc(0), end: undefined };
+    if (signal.aborted) return { bytes: Buffer.concat(parts), end: "cut" };
   }
 }
 
@@ -101,12 +100,15 @@ async function read({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   }
   const wrong = names.find((name) => !/^[A-Za-z_]\w*(\[.*\])?$/s.test(name));
   if (wrong !== undefined) return fail(`\`${wrong}': not a valid identifier`);
+  if (!/^\+?\d*\.?\d*$/.test(flags["t"] ?? "")) return fail(`${flags["t"]}: invalid timeout specification`);
+  const amount = flags["N"] ?? flags["n"];
+  if (amount !== undefined && !/^\s*\+?\d+\s*$/.test(amount)) return fail(`${amount}: invalid number`);
   const number = Number(flags["u"] ?? 0);
   const file = shell.descriptors.get(number);
   if (file?.input === undefined) return fail(noInput(flags["u"]));
   if (flags["t"] !== undefined && Number(flags["t"]) === 0) return (await hasInput(file, shell.process)) ? 0 : 1;
   if (flags["p"] !== undefined && file.input.isTerminal) shell.say(2, flags["p"]);
-  const count = Number(flags["N"] ?? flags["n"] ?? Infinity);
+  const count = Number(amount ?? Infinity);
   const end = flags["N"] !== undefined ? -1 : flags["d"] === undefined ? NEWLINE : flags["d"] === "" ? 0 : Buffer.from(flags["d"])[0]!;
   const found = await timedLine(file, end, count, flags, shell.process).catch((error: unknown) => fileError(error));
   if (typeof found === "string") return fail(`read error: ${number}: ${found}`);
@@ -131,9 +133,14 @@ async function read({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
 async function hasInput(file: OpenFile, process: Process): Promise<boolean> {
   const over = new AbortController();
   void pause(1, process.signal).then(() => over.abort());
-  const chunk = await process.read(file, over.signal).catch(() => undefined);
-  if (chunk !== undefined) file.unread(chunk);
-  return chunk !== undefined || !over.signal.aborted;
+  try {
+    // the clock says nothing of a read that did end: others may have had their turn since
+    const chunk = await process.read(file, over.signal);
+    if (chunk !== undefined) file.unread(chunk);
+    return true;
+  } catch {
+    return !over.signal.aborted;
+  }
 }
 
 async function timedLine(
@@ -145,20 +152,24 @@ async function timedLine(
 ): Promise<{ readonly line: string; readonly status: number }> {
   const { signal } = process;
   const over = new AbortController();
-  const stopped = AbortSignal.any([signal, over.signal]);
-  const timer = flags["t"] === undefined ? undefined : pause(Number(flags["t"]) * 1000, signal).then(() => over.abort());
+  // a file lets nobody wait: bash sets no limit for one
+  const limitMs = Math.min(Number(flags["t"]) * 1000, 2 ** 31 - 1);
+  const limit = flags["t"] === undefined || file.input?.seeks === true ? undefined : setTimeout(() => over.abort(), limitMs);
+  const stopped = limit === undefined ? signal : AbortSignal.any([signal, over.signal]);
   if (flags["s"] !== undefined) file.input?.setEcho?.(false);
   try {
     let line = "";
     for (;;) {
-      const piece = await upTo(process, file, end, count - line.length, timer === undefined ? signal : stopped);
+      const piece = await upTo(process, file, end, count - line.length, stopped);
+      const status = piece.end === "cut" && over.signal.aborted ? 142 : piece.end === "cut" || piece.end === undefined ? 1 : 0;
       const text = piece.bytes.toString("utf8").replaceAll(MARK, "");
-      if (flags["r"] !== undefined) return { line: line + text, status: piece.end === undefined ? (over.signal.aborted ? 142 : 1) : 0 };
+      if (flags["r"] !== undefined) return { line: line + text, status };
       const continues = piece.end === "found" && end === NEWLINE && (/\\+$/.exec(text)?.[0].length ?? 0) % 2 === 1;
       line += (continues ? text.slice(0, -1) : text).replace(/\\([\s\S]?)/g, (_, char: string) => (char === "" ? "" : MARK + char));
-      if (!continues) return { line, status: piece.end === undefined ? (over.signal.aborted ? 142 : 1) : 0 };
+      if (!continues) return { line, status };
     }
   } finally {
+    clearTimeout(limit);
     if (flags["s"] !== undefined) file.input?.setEcho?.(true);
   }
 }
