@@ -138,8 +138,9 @@ export class HubStream implements WatchStream {
     const queued = this.queue[this.head];
     if (queued === undefined) return undefined;
     this.head++;
-    if (this.head === this.queue.length) {
-      this.queue = [];
+    // the queue of a slow reader is never empty: what it has read must go all the same
+    if (2 * this.head >= this.queue.length) {
+      this.queue = this.queue.slice(this.head);
       this.head = 0;
     }
     this.taken(queued);

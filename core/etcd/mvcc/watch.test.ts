@@ -1,3 +1,6 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { describe, expect, it } from "vitest";
 import { Lessor } from "../lease/lessor.ts";
 import type { WatchNotice, WatchRequestOptions, WatchStream } from "./api.ts";
@@ -143,6 +146,23 @@ describe("watch", () => {
     // the queue, then batches from the backend
     expect(seen.length).toBeLessThan(140);
     expect(store.laggingWatcherCount()).toBe(0);
+  });
+
+  it("lets go of what a slow reader has read, though its queue is never empty", async () => {
+    const { store } = await scene();
+    const stream = store.watchStream();
+    for (const key of ["a", "b"]) stream.watch(0, request(key));
+    put(store, "a", "b");
+    const first = new WeakRef((await stream.next())!);
+    for (let count = 0; count < 10; count++) {
+      put(store, "a", "b");
+      for (const id of [1, 0]) expect((await stream.next())?.watchId).toBe(id);
+    }
+    await nextTurn();
+    setFlagsFromString("--expose-gc");
+    (runInNewContext("gc") as () => void)();
+    expect(first.deref()).toBeUndefined();
+    expect(show(await stream.next())).toBe("1 put b@12");
   });
 
   it("tells what waits for one watcher together, within bounds, and keeps the order among several", async () => {
