@@ -134,6 +134,24 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
     expect((await etcdctl([survivor!.clientUrl], "get", "alone")).stdout).toBe("alone\n1\n");
   });
 
+  it("a learner cannot be forced to go on alone, and is none the worse for the attempt", async () => {
+    await cluster.startNew([false]);
+    const [first] = cluster.members;
+    await cluster.decided();
+    const learner = await cluster.add("m2");
+    await etcdctl([first!.clientUrl], "member", "add", "m2", "--learner", `--peer-urls=${learner.peerUrl}`);
+    await learner.start(cluster.initialCluster, "existing");
+    await learner.ready();
+    await learner.stop("SIGTERM");
+    await learner.start(cluster.initialCluster, "existing", ["--force-new-cluster"]);
+    // as etcd 3.6 and 3.7
+    expect(await learner.ended()).toBe(2);
+    expect(learner.output).toMatch(/^panic: removed all voters$/m);
+    await etcdctl([first!.clientUrl], "put", "after", "1");
+    await learner.start(cluster.initialCluster, "existing");
+    await expect.poll(async () => (await etcdctl([learner.clientUrl], "get", "after", "--consistency=s")).stdout, { timeout: 60_000 }).toBe("after\n1\n");
+  });
+
   it("peer URLs are updated, and a second member with a used URL is refused", async () => {
     await cluster.startNew([false]);
     const [first] = cluster.members;

@@ -7,6 +7,8 @@ import { encodeMember } from "../membership/member.ts";
 import { ConfChange, ConfChangeType, type ConfState, type Entry, EntryType } from "../../ground/proto/gen/raftpb.ts";
 import { decodeConfChange } from "../raft/index.ts";
 
+type Members = Map<bigint, "voter" | "learner">;
+
 export interface ForcedLog {
   /** committed entries, then the new ones */
   readonly entries: readonly Entry[];
@@ -16,9 +18,23 @@ export interface ForcedLog {
 }
 
 /**
+ * A learner cannot go on alone. etcd panics with these words when it applies the last removal; here nothing is written first, so that the
+ * data-dir stays good for a restore, or for its cluster if that comes back.
+ */
+class NoVoterLeft extends Error {
+  override readonly name = "NoVoterLeft";
+  readonly code = "server.no_voter_left";
+
+  constructor() {
+    super("removed all voters");
+  }
+}
+
+/**
  * @param entries of the log behind its snapshot
  * @param applied index that `confState` stands for
  * @param commit last index known to be committed
+ * @throws NoVoterLeft
  */
 export function forceNewCluster(
   self: bigint,
@@ -28,15 +44,16 @@ export function forceNewCluster(
   at: { readonly term: number; readonly commit: number },
 ): ForcedLog {
   const committed = entries.filter(({ index }) => index <= at.commit);
-  const members = new Set([...confState.voters, ...confState.learners]);
+  const members: Members = new Map([...confState.learners.map((id) => [id, "learner"] as const), ...confState.voters.map((id) => [id, "voter"] as const)]);
   for (const entry of committed) if (entry.index > applied) follow(members, entry);
+  if (members.get(self) === "learner") throw new NoVoterLeft();
   const changes: ConfChange[] = [];
   // one's own addition first: a configuration without voters is refused
   if (!members.has(self)) {
     const context = encodeMember({ id: self, name: "", peerUrls: ["http://localhost:2380", "http://localhost:7001"], clientUrls: [], isLearner: false });
     changes.push(ConfChange.create({ type: ConfChangeType.ConfChangeAddNode, nodeId: self, context }));
   }
-  for (const nodeId of [...members].sort((a, b) => (a < b ? -1 : 1))) {
+  for (const nodeId of [...members.keys()].sort((a, b) => (a < b ? -1 : 1))) {
     if (nodeId !== self) changes.push(ConfChange.create({ type: ConfChangeType.ConfChangeRemoveNode, nodeId }));
   }
   const added = changes.map((change, count): Entry => ({
@@ -48,9 +65,10 @@ export function forceNewCluster(
   return { entries: [...committed, ...added], added, commit: at.commit + added.length };
 }
 
-function follow(members: Set<bigint>, entry: Entry): void {
+function follow(members: Members, entry: Entry): void {
   const change = decodeConfChange(entry);
   if (change === undefined || "changes" in change) return;
   if (change.type === ConfChangeType.ConfChangeRemoveNode) members.delete(change.nodeId);
-  else if (change.type !== ConfChangeType.ConfChangeUpdateNode) members.add(change.nodeId);
+  else if (change.type === ConfChangeType.ConfChangeAddNode) members.set(change.nodeId, "voter");
+  else if (change.type === ConfChangeType.ConfChangeAddLearnerNode && !members.has(change.nodeId)) members.set(change.nodeId, "learner");
 }

@@ -197,6 +197,7 @@ async function start(settings: Settings, log: ZapLog, env: Environment): Promise
 function failStart(log: ZapLog, error: Error, settings: Settings): never {
   if (error instanceof SelfSignedError) fatal(log, `failed to get ${error.side} self-signed certs`, { error });
   if (error.name === "UnknownMember") panicAsUnknown(log, error as Error & { readonly memberId: bigint; readonly clusterId: bigint }, settings);
+  if (error.name === "NoVoterLeft") panicAsLearner(error, settings);
   if (error.name === "DiscoveryError") {
     tellDiscoveryFailure(log, error, settings);
     process.exit(1);
@@ -223,6 +224,15 @@ function panicAsUnknown(
   process.stderr.write(
     `panic: ${message}\n\nThe database in ${member.dataDir} is another cluster's: it does not know member ${id}.\n` +
       'A restore that was cut off leaves that, and "etcdctl snapshot restore" of etcd 3.4 where the snapshot is newer. Restore it again into an empty folder, with "etcdutl snapshot restore".\n',
+  );
+  process.exit(2);
+}
+
+/** --force-new-cluster on a learner. */
+function panicAsLearner({ message }: Error, { member }: Settings): never {
+  process.stderr.write(
+    `panic: ${message}\n\nThis member is a learner, and --force-new-cluster needs one that votes. Its log and its keys are as they were.\n` +
+      `If no other is left, make a new cluster of its database: "etcdutl snapshot restore ${member.dataDir}/member/snap/db --skip-hash-check".\n`,
   );
   process.exit(2);
 }
