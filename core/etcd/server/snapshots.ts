@@ -281,7 +281,7 @@ export class Snapshots {
   private schedulePurge(): void {
     const { clock, wal, snapshotter, maxWals, maxSnapshots, log } = this.parts;
     this.purgeTimer = clock.after(PURGE_EVERY_MS, () => {
-      void Promise.all([wal.purge(maxWals), snapshotter.purge(maxSnapshots)])
+      void Promise.all([wal.purge(maxWals), snapshotter.purge(maxSnapshots, this.diskIndex)])
         .then((removed) => {
           for (const path of removed.flat()) log.info("purged", { path });
         })

@@ -12,6 +12,12 @@ export function snapName(term: number, index: number): string {
   return `${hex16(term)}-${hex16(index)}.snap`;
 }
 
+/** @returns undefined where the name is not one of `snapName` */
+export function snapIndex(name: string): number | undefined {
+  const match = /^[0-9a-f]+-([0-9a-f]+)\.snap$/i.exec(name);
+  return match ? Number.parseInt(match[1] as string, 16) : undefined;
+}
+
 /** Of a database that a peer sent, waiting to become `db`. */
 export function databaseName(index: number): string {
   return `${hex16(index)}.snap.db`;

@@ -224,8 +224,10 @@ describe("retention", () => {
     }
     disk.plant(`${directory}/db`, Buffer.from("x"));
     disk.plant(`${directory}/tmp12`, Buffer.from("x"));
-    expect(await snapshots.purge(0)).toEqual([]);
-    expect((await snapshots.purge(2)).length).toBe(4);
+    expect(await snapshots.purge(0, 4)).toEqual([]);
+    // those of index 1 are the last that the log knows
+    expect(await snapshots.purge(1, 1)).toEqual([]);
+    expect((await snapshots.purge(2, 4)).length).toBe(4);
     expect(await snapshots.removeLeftovers()).toEqual([`${directory}/tmp12`]);
     expect(await disk.list(directory)).toEqual([
       "0000000000000001-0000000000000003.snap",

@@ -8,7 +8,7 @@ import { asidePath, type Disk } from "../../ground/platform/disk.ts";
 import type { DiskMeters } from "../../ground/platform/meters.ts";
 import type { Snapshot } from "../../ground/proto/gen/raftpb.ts";
 import { SnapError } from "./snap-error.ts";
-import { databaseIndex, databaseName, decodeSnapFile, encodeSnapFile, snapName } from "./snap-file.ts";
+import { databaseIndex, databaseName, decodeSnapFile, encodeSnapFile, snapIndex, snapName } from "./snap-file.ts";
 
 export interface SnapshotterOptions {
   /** with a clock to measure by */
@@ -149,14 +149,16 @@ export class Snapshotter {
 
   /**
    * Keeps the `keep` newest .snap files, and as many received databases (--max-snapshots); 0 keeps all.
+   * @param needed index of the snapshot that a start would go on from. Nothing from there on is removed: a newer file does not count
+   * before the log has its record, and a received database may still wait for its turn.
    * @returns paths removed
    */
-  async purge(keep: number): Promise<string[]> {
+  async purge(keep: number, needed: number): Promise<string[]> {
     if (keep <= 0) return [];
     const names = await this.disk.list(this.directory);
     const surplus = (ending: string): string[] => names.filter((name) => name.endsWith(ending)).slice(0, -keep);
     const doomed = new Set([...surplus(SUFFIX), ...surplus(".snap.db")]);
-    return this.removeAll((name) => doomed.has(name));
+    return this.removeAll((name) => doomed.has(name) && (snapIndex(name) ?? databaseIndex(name) ?? -1) < needed);
   }
 
   /** Names of .snap files, newest first: descending as text, which is by term, then index. */

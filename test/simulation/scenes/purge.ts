@@ -1,3 +1,4 @@
+import { ETCD_RELEASES } from "../../../core/ground/platform/etcd-versions.ts";
 import type { Scene } from "./scene.ts";
 
 /** after a member's start; hardly a process of the other scenes lives so long */
@@ -6,7 +7,8 @@ const purgeAtMs = 30_000;
 export const scene: Scene = {
   about: "old files of log and snapshots are removed while a member with a slow disk makes a snapshot or receives one, and then members die",
   async play(stage) {
-    await stage.begin(3, { maxWals: stage.some(1, 2), maxSnapshots: stage.some(1, 2) });
+    // 3.6 needs the file of its last snapshot, and 3.7 does without
+    await stage.begin(3, { version: ETCD_RELEASES[stage.one(["3.6", "3.7"] as const)], maxWals: stage.some(1, 2), maxSnapshots: stage.one([1, 1, 2]) });
     const { timeline } = stage.world;
     const slow = stage.follower();
     const until = (ms: number): Promise<void> => stage.pass(Math.max(0, ms - timeline.now));
