@@ -16,4 +16,8 @@ export const onceFailed: readonly { readonly scene: string; readonly seed: numbe
   { scene: "chores-at-once", seed: 16 },
   // a member that started in the midst of a compaction counted a key's versions anew
   { scene: "other-settings", seed: 62 },
+  // the only snapshot that the log knew was purged, and its member never started again
+  { scene: "purge", seed: 161 },
+  // who waited for a compaction got an error when a snapshot came
+  { scene: "overtaken", seed: 25 },
 ];

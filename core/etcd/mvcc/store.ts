@@ -57,6 +57,8 @@ const COMPACTION_HASHES_MAX = 10;
 export class MvccStore implements Store {
   private keyspace: Keyspace;
   private compactor: Compactor;
+  /** the compaction that the present database had not finished when it came */
+  private resumed: Promise<void> = Promise.resolve();
   private readonly hub: WatchHub;
   private current: number;
   private compacted: number;
@@ -109,7 +111,7 @@ export class MvccStore implements Store {
   compact(revision: number): Promise<void> {
     if (revision <= this.compacted) throw new EtcdError("Compacted");
     if (revision > this.current) throw new EtcdError("FutureRevision");
-    return this.scheduleCompaction(revision, this.options.hashCompactions === true ? [this.rememberHash(revision)] : []);
+    return this.outlasting(this.scheduleCompaction(revision, this.options.hashCompactions === true ? [this.rememberHash(revision)] : []));
   }
 
   async hashKv(revision: number): Promise<KvHash> {
@@ -203,6 +205,17 @@ export class MvccStore implements Store {
     return this.compactor.schedule(revision, dropped, Promise.allSettled([...this.hashing, ...before]));
   }
 
+  /** A received database has this compaction or a later one, done or to be resumed: who waited for the old records to go waits for that. */
+  private async outlasting(compaction: Promise<void>): Promise<void> {
+    const { compactor } = this;
+    try {
+      await compaction;
+    } catch (error) {
+      if (compactor === this.compactor) throw error;
+      await this.outlasting(this.resumed);
+    }
+  }
+
   private async hashAt(revision: number, compactRevision: number): Promise<KvHash> {
     const kept = new RevisionSet();
     const any = this.keyspace.index.keep(revision, compactRevision, kept);
@@ -231,9 +244,11 @@ export class MvccStore implements Store {
   /** What follows a restore: leases get their keys, and a compaction cut short goes on. */
   private settle(restored: RestoredKeyspace): void {
     for (const [key, lease] of restored.leases) this.reattach(lease, key);
+    this.resumed = Promise.resolve();
     if (restored.unfinishedCompaction === 0) return;
     this.options.compactions?.resumed(restored.unfinishedCompaction);
-    this.scheduleCompaction(restored.unfinishedCompaction, [], restored.strays).catch((error: unknown) => {
+    this.resumed = this.scheduleCompaction(restored.unfinishedCompaction, [], restored.strays);
+    this.resumed.catch((error: unknown) => {
       if (!(error instanceof CompactionStoppedError)) this.options.warn?.("failed to resume compaction", { error });
     });
   }

@@ -3,6 +3,7 @@ import type { ApplyResponse, ApplyResult } from "../apply/applier.ts";
 import { checkTxnAuth } from "../apply/auth-checks.ts";
 import { executeRange } from "../apply/execute-range.ts";
 import { executeReadOnlyTxn, isReadOnlyTxn, isSerializableTxn } from "../apply/execute-txn.ts";
+import { CompactionStoppedError } from "../mvcc/compactor.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
 import { AlarmType } from "../../ground/proto/gen/etcdserverpb.ts";
 import type * as pb from "../../ground/proto/gen/etcdserverpb.ts";
@@ -88,7 +89,9 @@ export class KvRequests {
     const result = await proposals.propose({ compaction: request }, await gate.identify(context), context);
     const response = responseOf<pb.CompactionResponse>(result);
     if (request.physical && result.compacted !== undefined) {
-      await result.compacted;
+      await result.compacted.catch((error: unknown) => {
+        throw error instanceof CompactionStoppedError ? new EtcdError("Stopped", { cause: error }) : error;
+      });
       await state.backend.commit();
     }
     telemetry.happening(

@@ -357,7 +357,7 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
     {
       memberId,
       isLeader: () => standing.isLeader,
-      hashKv: (revision) => state.store.hashKv(revision),
+      hashKv: (revision) => state.withDatabase(() => state.store.hashKv(revision)),
       revision: () => state.store.revision(),
       peerHashes: (revision) =>
         Promise.all(
