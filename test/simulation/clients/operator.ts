@@ -28,11 +28,18 @@ const backupPath = "/backup.db";
 const restoreChanges = 60;
 
 export class Operator {
+  /** is neither asked nor waited for */
+  unreachable: Host | undefined;
+
   constructor(
     private readonly world: World,
     /** lets time pass until something has happened, or has not in time */
     private readonly wait: (happened: () => boolean, withinMs: number) => Promise<boolean>,
   ) {}
+
+  private get reachable(): Host[] {
+    return this.world.hosts.filter((host) => host !== this.unreachable);
+  }
 
   /** The member at a host's address, as whoever has applied most knows it. */
   memberAt(host: Host): Member | undefined {
@@ -63,10 +70,15 @@ export class Operator {
     const request = pb.MemberPromoteRequest.create({ ID: this.memberAt(host)!.id });
     await this.insist(
       `promote ${host.name}`,
-      (server, context) => server.cluster.promote(request, context),
+      (server, context) => (this.securedLeader() ?? server).cluster.promote(request, context),
       () => this.memberAt(host)?.isLearner === false,
     );
     await this.whenKnown();
+  }
+
+  /** A follower hands a promotion on with its client's token, as etcd does: who is known by a certificate has to ask the leader. */
+  private securedLeader(): EtcdServer | undefined {
+    return this.reachable.find(({ leads, state }) => leads && state!.auth.enabled)?.member;
   }
 
   /** Starts a host whose member was added, with nothing on its disk. */
@@ -95,7 +107,7 @@ export class Operator {
         .sort()
         .join();
     const known = (): boolean => {
-      return this.world.hosts.every(({ state }) => state !== undefined && shown(state.cluster.members()) === shown(this.members()));
+      return this.reachable.every(({ state }) => state !== undefined && shown(state.cluster.members()) === shown(this.members()));
     };
     if (!(await this.wait(known, patienceMs))) throw new Violation("progress", `not all members know of the last change within ${patienceMs / 1000} s`);
   }
@@ -115,6 +127,13 @@ export class Operator {
       `downgrade enable ${version}`,
       (server) => server.maintenance.downgrade(request),
       () => this.world.hosts.some(({ state }) => state?.cluster.downgradeInfo().enabled === true),
+    );
+  }
+
+  /** As a member does whose quota is used up. */
+  async raiseNoSpace(): Promise<void> {
+    await this.command("raise NOSPACE", ({ maintenance, memberId }, context) =>
+      maintenance.alarm(pb.AlarmRequest.create({ action: pb.AlarmRequest_AlarmAction.ACTIVATE, alarm: pb.AlarmType.NOSPACE, memberID: memberId }), context),
     );
   }
 
@@ -240,7 +259,7 @@ export class Operator {
     let last = "nobody could be asked";
     while (!done()) {
       if (world.timeline.now > end) throw new Violation("progress", `${what}: not within ${patienceMs / 1000} s: ${last}`);
-      const [server] = world.hosts.flatMap(({ member }) => member ?? []).sort(() => world.random.float() - 0.5);
+      const [server] = this.reachable.flatMap(({ member }) => member ?? []).sort(() => world.random.float() - 0.5);
       let over = server === undefined;
       const patience = new AbortController();
       if (server !== undefined) {

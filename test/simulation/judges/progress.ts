@@ -3,6 +3,7 @@ import { AlarmType } from "../../../core/ground/proto/gen/etcdserverpb.ts";
 import type { History } from "../clients/history.ts";
 import type { Watcher } from "../clients/watcher.ts";
 import type { World } from "../world/world.ts";
+import { checkAlike } from "./alike.ts";
 import type { Ledger } from "./ledger.ts";
 import { Violation } from "./violation.ts";
 
@@ -20,6 +21,7 @@ export async function lackOf(world: World, ledger: Ledger, history: History, wat
   }
   const behind = watchers.find(({ reached }) => reached < ledger.last);
   if (behind !== undefined) return `${behind.name} has been told of ${behind.reached} revisions of ${ledger.last}`;
+  checkAlike(hosts);
   const hashes = await world.settled(Promise.all(members.map((member) => member.maintenance.hashKv({ revision: 0 }))));
   if (new Set(hashes.map(({ hash, compactRevision }) => `${hash} ${compactRevision}`)).size > 1) {
     throw new Violation(

@@ -1,0 +1,57 @@
+import type { Stage } from "../stage.ts";
+import type { Host } from "../world/host.ts";
+import type { Scene } from "./scene.ts";
+
+/** What was sent to a host before its connections are given up still arrives, and it would need no snapshot. */
+const connectionsEndMs = 6000;
+
+async function succeed(stage: Stage, old: Host, away: Host): Promise<void> {
+  const { world, operator } = stage;
+  const successor = world.addHost(`m${10 + world.hosts.length + Number(old.name.slice(1)) * 10}`);
+  stage.isolate(away);
+  const asLearner = stage.chance(0.5);
+  await operator.add(successor, asLearner);
+  await operator.join(successor);
+  if (asLearner) await operator.promote(successor);
+  old.mayEnd = true;
+  await operator.remove(old);
+  await stage.until(`${old.name}, which was removed, ends`, () => !old.up, 60_000);
+  world.retire(old);
+}
+
+export const scene: Scene = {
+  about: "a member runs on behind a cut link while users, alarms and perhaps all its peers change, and learns of it all from a snapshot",
+  async play(stage) {
+    // else nobody could be added meanwhile
+    stage.world.settings.strictReconfigCheck = false;
+    await stage.begin(3, { snapshotCount: 20 });
+    const { load, operator } = stage;
+    const secured = stage.one(["before", "meanwhile", "never"] as const);
+    if (secured === "before") await operator.secure(stage.users);
+    await stage.pass(stage.some(100, 600));
+    const away = stage.any();
+    if (stage.chance(0.3)) await operator.raiseNoSpace();
+    await stage.pass(stage.some(0, 100));
+    stage.isolate(away);
+    operator.unreachable = away;
+    load.everyMs = 400;
+    await stage.pass(connectionsEndMs);
+    load.avoided.add(away);
+    await operator.disarm();
+    if (secured === "meanwhile") await operator.secure(stage.users);
+    for (const old of stage.hosts.filter((host) => host !== away && stage.chance(0.4))) await succeed(stage, old, away);
+    load.everyMs = 25;
+    await stage.pass(stage.some(900, 1400));
+    if (secured !== "never") await operator.allow(stage.one(stage.users), false);
+    if (stage.chance(0.3)) await operator.raiseNoSpace();
+    stage.heal();
+    load.avoided.clear();
+    await stage.perhaps(() => stage.world.noted(away, "applied snapshot"), 10_000);
+    operator.unreachable = undefined;
+    // it decides by what it has learnt, also as the leader
+    if (stage.chance(0.5) && stage.leader !== away) stage.leader?.restart();
+    await stage.pass(stage.some(0, 500));
+    await operator.disarm();
+    if (secured !== "never") for (const user of stage.users) await operator.allow(user, true);
+  },
+};
