@@ -138,8 +138,7 @@ export class Stage {
       survivor.start();
       await this.pass(this.some(0, 20 * survivor.syncMs));
       survivor.stop(this.one(["kill", "crash"]));
-      // each such start drops what is not known to be committed
-      this.elections = new Elections();
+      this.forgetCommits();
     }
     survivor.start();
     await this.until(`${survivor.name} leads alone`, () => survivor.leads && survivor.state!.cluster.members().length === 1, 15_000);
@@ -148,6 +147,11 @@ export class Stage {
     this.ledger = new Ledger();
     this.ledger.goOnFrom(revision, lost.heldAt(revision));
     this.serve();
+  }
+
+  /** A start with --force-new-cluster drops what its log does not know to be committed. What was applied is still judged. */
+  forgetCommits(): void {
+    this.elections = new Elections();
   }
 
   /** All members die, and the judges begin anew. @returns what was written until then */

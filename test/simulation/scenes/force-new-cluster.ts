@@ -18,6 +18,7 @@ export const scene: Scene = {
       // with the flag, a power cut may take the last writes: what is not known to be committed is dropped
       if (forceNewCluster) await world.settled(survivor.shutDown());
       else survivor.stop(stage.one(["kill", "crash"]));
+      if (forceNewCluster) stage.forgetCommits();
       survivor.settings = { ...survivor.settings, forceNewCluster };
       survivor.start();
       await stage.until(`${survivor.name} leads again`, () => survivor.leads, 15_000);

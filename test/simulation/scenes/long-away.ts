@@ -23,7 +23,7 @@ export const scene: Scene = {
   about: "a member runs on behind a cut link while users, alarms and perhaps all its peers change, and learns of it all from a snapshot",
   async play(stage) {
     // else nobody could be added meanwhile
-    stage.world.settings.strictReconfigCheck = false;
+    Object.assign(stage.world.settings, { strictReconfigCheck: false });
     await stage.begin(3, { snapshotCount: 20 });
     const { load, operator } = stage;
     const secured = stage.one(["before", "meanwhile", "never"] as const);
