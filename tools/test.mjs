@@ -150,7 +150,7 @@ const staticChecks = [
 const farUnits = ["electron/", "test/house/", "test/fuzz"];
 
 /** Two of each scene. By number and not by time: a slow machine would hardly get beyond those that once failed. */
-const FRESH_SEEDS = "48";
+const FRESH_SEEDS = "50";
 
 /** Long forms, which .ci/run and `npm test -- peers` have. */
 const WITHOUT_LONG_FORMS = ["kubeadm-external", "own-kubectl"].flatMap((name) => ["--exclude", `test/kube/${name}.test.ts`]);

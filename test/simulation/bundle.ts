@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
 import type { Bug, OutsideBug } from "./bugs/bug.ts";
+import { withThresholds } from "./world/thresholds.ts";
 
 /** folder of the project, where players run */
 export const project = fileURLToPath(new URL("../..", import.meta.url));
@@ -23,11 +24,14 @@ export function checkBug(bug: Bug | OutsideBug): void {
   for (const { file } of bug.edits) withBug(join(project, file), readFileSync(join(project, file), "utf8"), bug);
 }
 
-function plugin(bug: Bug): Plugin {
+function plugin(bug: Bug | undefined): Plugin {
   return {
-    name: "bug",
+    name: "edits",
     setup(bundle) {
-      bundle.onLoad({ filter: /\/core\/.*\.ts$/ }, ({ path }) => ({ contents: withBug(path, readFileSync(path, "utf8"), bug), loader: "ts" }));
+      bundle.onLoad({ filter: /\/core\/.*\.ts$/ }, ({ path }) => {
+        const source = readFileSync(path, "utf8");
+        return { contents: withThresholds(path, bug === undefined ? source : withBug(path, source, bug)), loader: "ts" };
+      });
     },
   };
 }
@@ -47,7 +51,7 @@ export async function bundlePlayer(bug?: Bug): Promise<string> {
     sourcemap: "inline",
     packages: "external",
     logLevel: "warning",
-    ...(bug === undefined ? {} : { plugins: [plugin(bug)] }),
+    plugins: [plugin(bug)],
   });
   return outfile;
 }

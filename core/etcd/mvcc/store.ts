@@ -53,6 +53,7 @@ export async function openStore(options: StoreOptions): Promise<MvccStore> {
 
 /** Hashes of the last compactions that are kept. */
 const COMPACTION_HASHES_MAX = 10;
+const VALUE_CACHE_BYTES = 8 * 1024 * 1024;
 
 export class MvccStore implements Store {
   private keyspace: Keyspace;
@@ -289,5 +290,5 @@ export class MvccStore implements Store {
 }
 
 function cacheBytes(options: StoreOptions): number {
-  return options.valueCacheBytes ?? 8 * 1024 * 1024;
+  return options.valueCacheBytes ?? VALUE_CACHE_BYTES;
 }

@@ -11,10 +11,10 @@ export function settle(): Promise<void> {
   return new Promise((resolve) => void nodeImmediate(resolve));
 }
 
-/** From now on this process belongs to one simulation at a time. */
-export function takeOver(timeline: Timeline): void {
+/** From now on this process belongs to one simulation at a time. @param turnMs how long a turn of the event loop takes */
+export function takeOver(timeline: Timeline, turnMs: () => number): void {
   const planned = (run: (...given: unknown[]) => void, ...given: unknown[]): unknown => {
-    timeline.after(0, () => run(...given));
+    timeline.after(turnMs(), () => run(...given));
     return undefined;
   };
   globalThis.setImmediate = planned as unknown as typeof setImmediate;

@@ -10,6 +10,7 @@ import { Digest } from "./digest.ts";
 import { settle, takeOver } from "./event-loop.ts";
 import { Host } from "./host.ts";
 import { Network } from "./network.ts";
+import { resetThresholds } from "./thresholds.ts";
 import { Timeline } from "./timeline.ts";
 
 /** Who watches the members from inside. */
@@ -48,6 +49,8 @@ export class World {
   founders: readonly string[] = [];
   observer: Observer | undefined;
   steps = 0;
+  /** how long work that is done in parts leaves to others between two of them */
+  turnMs = 0;
   readonly verbose: boolean;
 
   private readonly messages = new Map<Host, Set<string>>();
@@ -56,7 +59,8 @@ export class World {
     seed: number,
     private readonly options: WorldOptions = {},
   ) {
-    takeOver(this.timeline);
+    takeOver(this.timeline, () => this.turnMs);
+    resetThresholds();
     this.random = seededRandom(seed);
     this.verbose = options.verbose === true;
     this.network = new Network(this.timeline, this.random, (from, to, bytes) => this.digest.add(this.timeline.now, bytes, from.length + to.length));
