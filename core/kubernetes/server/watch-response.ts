@@ -11,7 +11,7 @@ import type { Stream } from "./trace-stream.ts";
 
 /** A watch that names no time lives half an hour to an hour. */
 const LIFE_S = 1800;
-/** A client that does not read is let go, bytes that wait for it. */
+/** A client that does not read is let go: bytes of news that wait for it. What was there before its watch began may be any amount. */
 const WAITING_MAX = 8 * 1024 * 1024;
 
 export interface WatchAnswer {
@@ -29,6 +29,7 @@ export interface WatchAnswer {
 /** Resolves when the watch is over. @throws ApiError before anything was sent */
 export async function answerWatch(response: ServerResponse, { resource, namespace, options, form, clock, draw, stream }: WatchAnswer): Promise<void> {
   let over = false;
+  let newsBytes = 0;
   const waiting: (Buffer | string)[] = [];
   const begin = (): void => {
     if (response.headersSent) return;
@@ -38,9 +39,10 @@ export async function answerWatch(response: ServerResponse, { resource, namespac
   const send = (type: string, object: KubeObject | Status): void => {
     if (over) return;
     const line = form.frame(type, object);
-    if (!response.headersSent) waiting.push(line);
-    else response.write(line);
-    if (response.writableLength > WAITING_MAX) response.destroy();
+    if (!response.headersSent) return void waiting.push(line);
+    response.write(line);
+    newsBytes += line.length;
+    if (Math.min(newsBytes, response.writableLength) > WAITING_MAX) response.destroy();
   };
   let finish!: () => void;
   let why = "its time was over";
@@ -74,7 +76,7 @@ export async function answerWatch(response: ServerResponse, { resource, namespac
   });
   stream.open();
   begin();
-  for (const line of waiting) response.write(line);
+  for (const line of waiting.splice(0)) response.write(line);
   const seconds = options.timeout > 0 ? options.timeout : LIFE_S * (1 + draw());
   const timer = clock.after(seconds * 1000, finish);
   await done;
