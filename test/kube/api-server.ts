@@ -128,10 +128,18 @@ export class ApiServer {
     return { stdout: ended.stdout, stderr, code: ended.code ?? -1 };
   };
 
-  readonly own = async (argv: readonly string[]): Promise<Said> => {
+  /** @param until what it has printed when it is interrupted */
+  readonly own = async (argv: readonly string[], until?: RegExp): Promise<Said> => {
     const { folder } = this;
+    const interrupt = new AbortController();
     const said = { stdout: "", stderr: "" };
-    const into = (name: "stdout" | "stderr"): ProgramOutput => ({ isTerminal: false, write: (data) => void (said[name] += data.toString()) });
+    const into = (name: "stdout" | "stderr"): ProgramOutput => ({
+      isTerminal: false,
+      write: (data) => {
+        said[name] += data.toString();
+        if (until?.test(said.stdout) === true) interrupt.abort();
+      },
+    });
     const code = await ownKubectl({
       argv,
       env: { KUBECONFIG: join(folder, "config"), HOME: folder },
@@ -142,7 +150,7 @@ export class ApiServer {
       stderr: into("stderr"),
       path: (name) => resolve(folder, name),
       addressBook: plainAddressBook,
-      signal: new AbortController().signal,
+      signal: interrupt.signal,
     });
     return { ...said, code };
   };

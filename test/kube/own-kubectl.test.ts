@@ -53,6 +53,13 @@ describe.skipIf(kubectl === undefined)("our own kubectl does what the real one d
     expect(await own.own(wordsOf(line))).toMatchObject({ stderr: expect.stringContaining("needs Kubernetes' own kubectl"), code: 1 });
   });
 
+  it("get --raw prints a watch as it comes", async () => {
+    const argv = ["get", "--raw", "/api/v1/namespaces?watch=1"];
+    const added = /^\{"type":"ADDED".*"name":"default".*\n/m;
+    await expect.poll(real.follow(...argv), { timeout: 30_000 }).toMatch(added);
+    expect(await own.own(argv, added)).toMatchObject({ stdout: expect.stringMatching(added), stderr: "" });
+  });
+
   let before: readonly string[][] = [[], []];
   it.each(lines)("%s", async (line) => {
     const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);

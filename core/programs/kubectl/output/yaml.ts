@@ -153,6 +153,9 @@ function escaped(char: string): string {
   return code <= 0xff ? `\\x${hex.padStart(2, "0")}` : code <= 0xffff ? `\\u${hex.padStart(4, "0")}` : `\\U${hex.padStart(8, "0")}`;
 }
 
+/** In characters: some take two units of a string. */
+const widthOf = (text: string): number => (/[\ud800-\udbff]/.test(text) ? [...text].length : text.length);
+
 class Writer {
   private readonly parts: string[] = [];
   private column = 0;
@@ -164,7 +167,7 @@ class Writer {
   put(text: string): void {
     this.parts.push(text);
     const at = text.lastIndexOf("\n");
-    this.column = at < 0 ? this.column + [...text].length : [...text.slice(at + 1)].length;
+    this.column = at < 0 ? this.column + widthOf(text) : widthOf(text.slice(at + 1));
   }
 
   private line(indent: number): void {
@@ -177,6 +180,8 @@ class Writer {
       this.put(value === null || value === undefined ? "null" : String(value));
       return;
     }
+    // most texts, and the longest, such as a secret's: no character of them needs a look
+    if (!/^\W|[^\w+/=.-]/.test(value) && !resolves(value)) return this.put(value);
     const chars = [...value];
     const looks = looksOf(chars);
     if (value.includes("\n") && !key && looks.block) this.literal(value, indent + 2);

@@ -320,7 +320,12 @@ async function run(session: Session): Promise<undefined> {
   const { flags, args } = session;
   if (flags.string("raw") !== "") {
     if (args.length > 0) throw session.usage("arguments may not be passed when --raw is specified");
-    session.print(await session.client.text("GET", flags.string("raw"), { accept: "application/json, */*" }));
+    // as it comes, and byte for byte: it may be a watch, or a profile
+    const { chunks } = await session.client.stream(flags.string("raw"), { accept: "application/json, */*" });
+    for await (const chunk of chunks) {
+      session.io.stdout.write(chunk);
+      await session.io.stdout.drained?.();
+    }
     return undefined;
   }
   const format = formatOf(session).format;
