@@ -34,6 +34,8 @@ export function matcherOf(patterns: readonly string[], options: Wanted, warn: (t
     if (patterns.length > 1) throw new ExpressionError("the -P option only supports a single pattern");
     return new PerlExpression(patterns[0] ?? "(?!)", ignoresCase, (source) => around(source, "\\w"));
   }
+  // what one list of keys has and another lacks: an expression of thousands of them would be tried one by one
+  if (language === "fixed" && wholeLines && !ignoresCase && patterns.length > 1) return oneOf(new Set(patterns));
   const expression = new Expression((wide) => {
     let groupsBefore = 0;
     const parts = patterns.map((pattern) => {
@@ -57,5 +59,13 @@ export function matcherOf(patterns: readonly string[], options: Wanted, warn: (t
       const found = expression.find(line, from);
       return found === null ? undefined : { start: found.index, end: found.index + found[0].length };
     },
+  };
+}
+
+function oneOf(lines: ReadonlySet<string>): Matcher {
+  return {
+    test: (line) => lines.has(line),
+    over: () => (from) => from,
+    find: (line, from) => (from === 0 && lines.has(line) ? { start: 0, end: line.length } : undefined),
   };
 }

@@ -35,3 +35,12 @@ mkdir d; echo a > d/a; tar cvf /dev/null d; echo $?
 printf 'a b\nc d\ne\n' | xargs -l echo; printf 'a b\nc d\ne\n' | xargs -l2 echo
 ### counts that are none are refused, and huge ones cost nothing
 echo a | xargs -L 0 echo; echo $?; echo a | xargs -n x echo; echo $?; printf 'a b\nc d\n' | uniq -f 99999999999; echo a | du -B 0; echo $?
+### loops over long lists, maps and texts
+a=($(seq 30000)); n=0; for ((i = 0; i < ${#a[@]}; i++)); do ((n += a[i])); done; echo $n "${a[@]:29998:5}"
+s=$(printf '%5000s' 'é😀x'); echo ${#s} ${s: -3:2} ${s:${#s}-1}
+### lists are counted without their gaps, and a subshell's changes stay its own
+a=(a b c); a[7]=h; echo ${#a[@]} "${a[@]:3:1}"; unset 'a[1]'; echo ${#a[@]}; a=([2]=x y); echo ${#a[@]}; a=(1 2); a+=([5]=z); echo ${#a[@]}; x=1; echo ${#x[@]} ${#none[@]}
+declare -A m=([k]=1); a=(1); for i in 2 3; do m[$i]=$(m[k]=9; a+=(9); echo ${#m[@]}); a+=("$(echo $i)"); done; echo ${m[k]} ${m[2]} ${m[3]} "${a[@]}"
+( { until [ -e go ]; do sleep 0.05; done; echo "${a[@]}" ${m[k]}; a[0]=late; } > out.tmp && mv out.tmp out & ); a[1]=new; m[k]=new; touch go; until [ -e out ]; do sleep 0.05; done; cat out; echo "${a[@]}"
+### the keys that one long list has and another lacks
+seq 20000 | sed 's|^|/k/é.|' > a; sed '7d; 19999s/$/x/' a > b; echo >> b; grep -vFxf b a; grep -noFxf b a | tail -2; grep -cFxf b a; printf 'x\n\n/k/éx1\n' | grep -nFxf b

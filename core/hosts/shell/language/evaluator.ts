@@ -168,6 +168,7 @@ export class Evaluator implements BlockRunner {
       return await child.toEnd(() => body(child));
     } finally {
       unlead();
+      child.shell.variables.giveBack();
     }
   }
 

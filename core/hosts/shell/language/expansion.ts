@@ -6,7 +6,7 @@ import { filesOf } from "./globs.ts";
 import { ShellError, SignalJump } from "./jumps.ts";
 import { removed, replacedIn, transformed, withCase } from "./operations.ts";
 import { assign, isMany, sumOf, type Value, valueOf } from "./parameters.ts";
-import { keysOf, type Variable } from "./variables.ts";
+import { countOf, keysOf, type Variable } from "./variables.ts";
 import { declaredValue } from "./quote.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf, indexIn, wordOf } from "./syntax.ts";
@@ -256,6 +256,13 @@ export class Expander {
     return value;
   }
 
+  private length(name: string, index: string | undefined): number {
+    const variable = isMany(index) ? this.shell.variables.get(name) : undefined;
+    if (variable !== undefined) return countOf(variable);
+    const { text, many } = this.needed(name, index);
+    return (many ?? charactersOf(text ?? "")).length;
+  }
+
   private show({ text, many, star }: Value, fields: Fields, quoted: boolean): void {
     if (many === undefined) {
       fields.add(text ?? "", quoted ? "quoted" : "split");
@@ -298,8 +305,7 @@ export class Expander {
     }
     if (!/^(?:\w+|[@*#?$!-])$/.test(name)) throw new ShellError(`${part.text}: bad substitution`, 1, "line");
     if (part.prefix === "#") {
-      const { text, many } = this.needed(name, index);
-      fields.add(String(many === undefined ? [...(text ?? "")].length : many.length), quoted ? "quoted" : "split");
+      fields.add(String(this.length(name, index)), quoted ? "quoted" : "split");
       return;
     }
     if (operation?.type === "Default") {
@@ -396,20 +402,20 @@ export class Expander {
     const list = value.many === undefined ? undefined : this.shell.variables.get(name)?.list;
     if (list !== undefined && (length === undefined || length >= 0n)) {
       const first = offset < 0n ? list.length + Number(offset) : Number(offset);
-      const kept = Object.entries(list).filter(([at]) => first >= 0 && Number(at) >= first);
-      const many = kept.slice(0, length === undefined ? undefined : Number(length)).map(([, text]) => text);
+      const many = first < 0 ? [] : list.filter((_, at) => at >= first).slice(0, length === undefined ? undefined : Number(length));
       return { ...value, text: many.join(" "), many };
     }
     // of the shell's own words, $0 is the first
     const many = name === "@" || name === "*" ? [this.shell.name, ...this.shell.positional] : value.many;
-    const chars = many ?? [...(value.text ?? "")];
+    const chars = many ?? charactersOf(value.text ?? "");
     const start = offset < 0n ? chars.length + Number(offset) : Number(offset);
     const end = length === undefined ? chars.length : length < 0n ? chars.length + Number(length) : start + Number(length);
     if (length !== undefined && length < 0n && (many !== undefined || end < start)) throw new ShellError(`${length}: substring expression < 0`);
     const part = start < 0 ? [] : chars.slice(start, end);
+    if (typeof part === "string") return { text: part };
     if (many === undefined) return { text: part.join("") };
     // `${@:0}` is the only way to $0
-    const own = (name === "@" || name === "*") && offset === 0n && length === undefined ? chars.slice() : part;
+    const own = (name === "@" || name === "*") && offset === 0n && length === undefined ? many : part;
     return { ...value, text: own.join(" "), many: own };
   }
 
@@ -428,6 +434,9 @@ export class Expander {
     return this.shell.variables.get(name)?.map === undefined ? this.inner(word.text) : this.text(word);
   }
 }
+
+/** To count and cut: the text itself, unless a character of it takes two units. */
+const charactersOf = (text: string): string | readonly string[] => (/[\ud800-\udbff]/.test(text) ? [...text] : text);
 
 /** `${x[@]@K}`: keys and values side by side. */
 function pairsOf(variable: Variable | undefined): string {

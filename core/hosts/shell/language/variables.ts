@@ -17,11 +17,12 @@ export interface Attributes {
 export interface Variable extends Attributes {
   /** undefined: declared and not set */
   text?: string | undefined;
-  /** has gaps */
   list?: string[];
+  /** its list may have some */
+  gaps?: boolean;
   map?: Map<string, string>;
-  /** a copy of the shell holds it too: whoever changes it makes its own first */
-  shared?: boolean;
+  /** so many copies of the shell hold it too: whoever changes it makes its own first */
+  lent?: number;
 }
 
 export type Scope = Map<string, Variable>;
@@ -56,13 +57,22 @@ export class Variables {
   private scopes: Scope[] = [new Map()];
   /** those that are worked out when they are read */
   private readonly computed = new Map<string, { readonly value: () => Variable; readonly set: ((text: string) => void) | undefined }>();
+  /** what it has in common with the shell of which it is a copy */
+  private borrowed: Variable[] = [];
 
   /** A copy that goes its own way. */
   fork(): Variables {
     const copy = new Variables();
-    for (const scope of this.scopes) for (const variable of scope.values()) variable.shared = true;
+    copy.borrowed = this.scopes.flatMap((scope) => [...scope.values()]);
+    for (const variable of copy.borrowed) variable.lent = (variable.lent ?? 0) + 1;
     copy.scopes = this.scopes.map((scope) => new Map(scope));
     return copy;
+  }
+
+  /** This copy has ended. Else each `map[$key]=$(...)` of a loop would copy the whole map. */
+  giveBack(): void {
+    for (const variable of this.borrowed.splice(0)) variable.lent!--;
+    this.scopes = this.scopes.map(() => new Map());
   }
 
   /** @param set what an assignment does; absent: it makes a variable like others */
@@ -119,6 +129,7 @@ export class Variables {
     const list = listOf(variable);
     const at = Number(key) < 0 ? list.length + Number(key) : Number(key);
     if (at < 0) throw new ShellError(`${name}[${key}]: bad array subscript`);
+    if (at > list.length) variable.gaps = true;
     list[at] = this.made(variable, text, append ? list[at] : undefined);
   }
 
@@ -131,10 +142,11 @@ export class Variables {
       return;
     }
     const list = listOf(variable);
-    if (!append) list.length = 0;
+    if (!append) [list.length, variable.gaps] = [0, false];
     let next = list.length;
     for (const [key, text] of elements) {
       if (key !== undefined) next = Number(key) < 0 ? list.length + Number(key) : Number(key);
+      if (next > list.length || next < 0) variable.gaps = true;
       list[next++] = this.made(variable, text, undefined);
     }
   }
@@ -178,6 +190,7 @@ export class Variables {
     if (variable.map !== undefined) variable.map.delete(String(key));
     else if (variable.list !== undefined) {
       delete variable.list[Number(key) < 0 ? variable.list.length + Number(key) : Number(key)];
+      variable.gaps = true;
       // the length is where the last one stands
       while (variable.list.length > 0 && !(variable.list.length - 1 in variable.list)) variable.list.length--;
     } else if (Number(key) === 0) this.unset(name);
@@ -241,8 +254,8 @@ export class Variables {
         return this.own(target, false, keepsValue);
       }
       if (variable.readonly === true && !keepsValue) throw new ShellError(`${name}: readonly variable`, 1, "line");
-      if (variable.shared !== true) return variable;
-      const copy: Variable = { ...variable, shared: false };
+      if ((variable.lent ?? 0) === 0) return variable;
+      const copy: Variable = { ...variable, lent: 0 };
       if (variable.list !== undefined) copy.list = variable.list.slice();
       if (variable.map !== undefined) copy.map = new Map(variable.map);
       scope.set(name, copy);
@@ -276,6 +289,11 @@ export function elementsOf(variable: Variable | undefined): string[] {
   // without its gaps
   if (variable.list !== undefined) return variable.list.filter(() => true);
   return variable.text === undefined ? [] : [variable.text];
+}
+
+/** What `${#x[@]}` gives: loops ask for it in every round. */
+export function countOf(variable: Variable | undefined): number {
+  return variable?.map?.size ?? (variable?.gaps === true ? undefined : variable?.list?.length) ?? elementsOf(variable).length;
 }
 
 /** What `${!x[@]}` gives. */
