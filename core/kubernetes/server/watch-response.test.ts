@@ -25,7 +25,7 @@ async function watching(before: number): Promise<{ served: ServerResponse; answe
   await once(server, "listening");
   const asked = get({ host: "127.0.0.1", port: (server.address() as AddressInfo).port });
   const [, served] = (await once(server, "request")) as [unknown, ServerResponse];
-  const start = { from: "cache", group: "", resource: "configmaps", namespace: "", user: "", agent: "", command: "", session: "", asked: "" } as const;
+  const start = { from: "http", group: "", resource: "configmaps", namespace: "", user: "", agent: "", command: "", session: "", asked: "" } as const;
   const unheard = (): void => undefined;
   void answerWatch(served, {
     resource,

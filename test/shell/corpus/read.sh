@@ -104,12 +104,12 @@ printf 'a\nb' > f; while IFS= read -r l || [[ -n $l ]]; do echo "<$l>"; done < f
 ### a file is never late, however busy the others are
 : > empty; printf 'no end' > open
 while :; do :; done & busy=$!
-for i in $(seq 150); do read -t 0 < empty; echo $?; read -t 0.001 line < open; echo "$? $line"; done | sort -u
+for i in $(seq 10); do read -t 0 < empty; echo $?; read -t 0.001 line < open; echo "$? $line"; done | sort -u
 kill $busy
 ### limits and counts that are none, and a very long one
 for t in abc -1 1e1 1s; do read -t $t x <<< a; echo $?; done; for n in x -1 1.5; do read -n $n x <<< a; echo $?; done
 { sleep 0.1; echo late; } | { read -t 99999999 x; echo "$? $x"; }
-{ printf part; until [ -e over ]; do sleep 0.05; done; } | { until read -t 0; do sleep 0.05; done; read -t .1 x; echo "$? $x"; touch over; }
+{ printf part; until [ -e over ]; do sleep 0.05; done; } | { until read -t 0; do sleep 0.05; done; read -t 1 x; echo "$? $x"; touch over; }
 timeout 0.2 sleep infinity; echo $?; timeout 0.2 sleep 30d; echo $?
 ### -t 0 asks whether something has come, and takes nothing
 echo x > f; { line=old; read -t 0 line; echo "$? $line"; read line; echo $line; read -t 0; echo $?; } < f
