@@ -26,6 +26,8 @@ export class Stage {
   ledger = new Ledger();
   readonly load: Load = { everyMs: 25, avoided: new Set(), patienceMs: 4000 };
   readonly operator: Operator;
+  /** after so long a wait for chores their hosts' disks become fast; undefined: never */
+  reliefAfterMs: number | undefined;
   private elections = new Elections();
   private clients: Client[] = [];
   private watchers: Watcher[] = [];
@@ -138,7 +140,8 @@ export class Stage {
       survivor.start();
       await this.pass(this.some(0, 20 * survivor.syncMs));
       survivor.stop(this.one(["kill", "crash"]));
-      this.forgetCommits();
+      // each such start drops what is not known to be committed
+      this.elections = new Elections();
     }
     survivor.start();
     await this.until(`${survivor.name} leads alone`, () => survivor.leads && survivor.state!.cluster.members().length === 1, 15_000);
@@ -149,9 +152,11 @@ export class Stage {
     this.serve();
   }
 
-  /** A start with --force-new-cluster drops what its log does not know to be committed. What was applied is still judged. */
-  forgetCommits(): void {
-    this.elections = new Elections();
+  /** Ends a member in order, for a start with --force-new-cluster. */
+  async shutDownToForce(host: Host): Promise<void> {
+    const member = host.member!;
+    await this.world.settled(host.shutDown());
+    this.elections.mayDropBehind(member.appliedIndex());
   }
 
   /** All members die, and the judges begin anew. @returns what was written until then */

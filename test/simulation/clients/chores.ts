@@ -75,11 +75,10 @@ export class Chores {
   /** @throws Violation */
   async done(): Promise<void> {
     const left = (): string[] => [...this.begun].filter(({ host, life }) => host.life === life).map(({ what, host }) => `${what} on ${host.name}`);
-    const ended = (): Promise<boolean> => this.stage.perhaps(() => left().length === 0, patienceMs / 2);
-    if (await ended()) return;
-    // a compaction of one record at a time is as slow as the disk is made
-    for (const { host } of this.begun) host.recover();
-    if (!(await ended())) throw new Violation("progress", `${left().join(", ")}: not within ${patienceMs / 1000} s`);
+    const ended = (withinMs: number): Promise<boolean> => this.stage.perhaps(() => left().length === 0, withinMs);
+    const { reliefAfterMs } = this.stage;
+    if (reliefAfterMs !== undefined && !(await ended(reliefAfterMs))) for (const { host } of this.begun) host.recover();
+    if (!(await ended(patienceMs - (reliefAfterMs ?? 0)))) throw new Violation("progress", `${left().join(", ")}: not within ${patienceMs / 1000} s`);
   }
 
   private begin(what: string, host: Host, work: (member: MemberServer) => Promise<unknown>): void {

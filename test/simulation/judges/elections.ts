@@ -27,6 +27,11 @@ export class Elections {
     }
   }
 
+  /** A start with --force-new-cluster may drop a commit that came too late to be applied, and only such a one. */
+  mayDropBehind(applied: number): void {
+    if (this.committed.index > applied) this.committed = { index: 0, term: 0, knownIn: 0 };
+  }
+
   /** @throws Violation */
   private isNew(leader: string, term: number): boolean {
     const known = this.leaders.get(term);

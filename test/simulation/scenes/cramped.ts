@@ -10,6 +10,8 @@ export const scene: Scene = {
   async play(stage) {
     const { world } = stage;
     world.turnMs = stage.one([0, 0.2, 1]);
+    // a compaction of one record at a time, each written page by page to a slow disk, takes a second for each
+    stage.reliefAfterMs = 30_000;
     for (const [file, names] of Object.entries(thresholds)) {
       for (const [name, values] of Object.entries(names)) {
         if (stage.chance(0.5)) continue;

@@ -16,9 +16,8 @@ export const scene: Scene = {
     for (const forceNewCluster of [stage.chance(0.5), false]) {
       await stage.pass(stage.some(0, 400));
       // with the flag, a power cut may take the last writes: what is not known to be committed is dropped
-      if (forceNewCluster) await world.settled(survivor.shutDown());
+      if (forceNewCluster) await stage.shutDownToForce(survivor);
       else survivor.stop(stage.one(["kill", "crash"]));
-      if (forceNewCluster) stage.forgetCommits();
       survivor.settings = { ...survivor.settings, forceNewCluster };
       survivor.start();
       await stage.until(`${survivor.name} leads again`, () => survivor.leads, 15_000);
