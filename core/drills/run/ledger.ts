@@ -2,6 +2,7 @@
  * What the workload wrote, and what of it was acknowledged, when and by which cluster. From it come the two numbers of a recovery:
  * RPO, the acknowledged writes that are lost, by name, and RTO, the time in which writes failed. Pure: times are handed in.
  */
+import { largest } from "../../ground/platform/long-lists.ts";
 
 export interface Write {
   /** from 1 */
@@ -91,6 +92,6 @@ export class Ledger {
   /** Longest outage and the sum of all, ms. */
   downtime(since: number, now: number): { longestMs: number; totalMs: number } {
     const lengths = this.outages(since).map((one) => (one.to ?? now) - one.from);
-    return { longestMs: Math.max(0, ...lengths), totalMs: lengths.reduce((sum, one) => sum + one, 0) };
+    return { longestMs: largest(lengths), totalMs: lengths.reduce((sum, one) => sum + one, 0) };
   }
 }

@@ -17,6 +17,12 @@ const names = (book: KeyBook, at: number, prefix = ""): string[] =>
   book.list({ prefix: b64(prefix), after: "", limit: 1000, at }).keys.map(({ key }) => atob(key));
 
 describe("the book of keys", () => {
+  test("lists the keys of a large store", () => {
+    const book = new KeyBook(900_000);
+    for (let at = 0; at < 150_000; at++) book.write(`k${at}`, step(1000, 2, ""));
+    expect(book.list({ prefix: "", after: "", limit: 1, at: 1000 })).toMatchObject({ count: 150_000, more: true });
+  });
+
   test("tells any moment that it covers: what was there, with which value, and its life until then", () => {
     const book = new KeyBook(900_000);
     book.settle(

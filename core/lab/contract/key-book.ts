@@ -316,7 +316,7 @@ export class KeyBook {
       while (at < fresh.length && fresh[at]! < name) merged.push(fresh[at++]!);
       merged.push(name);
     }
-    merged.push(...fresh.slice(at));
+    while (at < fresh.length) merged.push(fresh[at++]!);
     this.news.clear();
     this.gone = false;
     return (this.names = merged);

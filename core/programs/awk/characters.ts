@@ -1,9 +1,9 @@
 /** Places in a text, counted in characters: JavaScript counts two for those beyond U+FFFF. */
 
-function hasPairs(text: string): boolean {
-  for (let at = 0; at < text.length; at++) if ((text.charCodeAt(at) & 0xfc00) === 0xd800) return true;
-  return false;
-}
+const PAIR = /[\ud800-\udbff]/;
+
+/** Of a text of one byte a character the engine knows it without looking: loops ask about the same long line again and again. */
+const hasPairs = (text: string): boolean => PAIR.test(text);
 
 export function lengthOf(text: string): number {
   return hasPairs(text) ? [...text].length : text.length;
@@ -11,12 +11,13 @@ export function lengthOf(text: string): number {
 
 /** From the character at `start` to that before `end`, both counted from 0. */
 export function characters(text: string, start: number, end: number): string {
-  return hasPairs(text) ? [...text].slice(start, end).join("") : text.slice(start, end);
+  // what lies behind the last place that is counted to does not matter
+  return hasPairs(text.slice(0, end === Infinity ? start : end)) ? [...text].slice(start, end).join("") : text.slice(start, end);
 }
 
 /** How many characters stand before the place `at` of JavaScript's count. */
 export function charactersBefore(text: string, at: number): number {
-  return hasPairs(text) ? [...text.slice(0, at)].length : at;
+  return at <= 0 ? at : lengthOf(text.slice(0, at));
 }
 
 /** The place behind the character at `at`, in JavaScript's count. */

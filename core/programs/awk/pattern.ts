@@ -59,7 +59,7 @@ export class Pattern {
   }
 
   private search(text: string, from: number): number {
-    if (!this.test(text)) return -1;
+    if (from === 0 && !this.test(text)) return -1;
     for (let start = from; start <= text.length; start = afterCharacter(text, start)) {
       const end = this.ends.from(start, text);
       if (end === undefined) continue;

@@ -2,6 +2,7 @@
  * Command-line flags as pflag has them: `--name value`, `--name=value`, `-n value`, `-nvalue`, flags and arguments
  * interleaved until `--`, and pflag's error texts, which scripts and etcd's own tests match.
  */
+import { addAll } from "../../ground/platform/long-lists.ts";
 import { formatDuration, parseDuration } from "../go/duration.ts";
 
 export type FlagKind = "bool" | "string" | "strings" | "int" | "uint" | "float" | "duration";
@@ -152,7 +153,7 @@ export class FlagSet {
     for (let arg = next(); arg !== undefined; arg = next()) {
       if (arg === "--") {
         this.dashIndex = this.args.length;
-        this.args.push(...argv.slice(index));
+        addAll(this.args, argv.slice(index));
         break;
       }
       if (arg.startsWith("--")) {

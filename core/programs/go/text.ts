@@ -1,4 +1,5 @@
 /** Small pieces of Go's text formatting that etcd's tools print with: tables, sizes, aligned columns. */
+import { largest } from "../../ground/platform/long-lists.ts";
 
 /** humanize.Bytes: SI, base 1000: `20 kB`, `1.5 MB`. */
 export function humanBytes(bytes: number): string {
@@ -14,7 +15,12 @@ export function humanBytes(bytes: number): string {
 
 /** The bordered table of `-w table`: upper-case header in the middle, cells to the right. */
 export function asciiTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
-  const widths = header.map((name, column) => Math.max(name.length, ...rows.map((row) => (row[column] ?? "").length)));
+  const widths = header.map((name, column) =>
+    largest(
+      rows.map((row) => (row[column] ?? "").length),
+      name.length,
+    ),
+  );
   const rule = `+${widths.map((width) => "-".repeat(width + 2)).join("+")}+\n`;
   const centred = (text: string, width: number): string => {
     const left = Math.floor((width - text.length) / 2);

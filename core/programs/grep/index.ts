@@ -1,4 +1,5 @@
 /** grep: the lines that hold a pattern. */
+import { addAll } from "../../ground/platform/long-lists.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { textOf } from "../text/bytes.ts";
 import { ExpressionError } from "../text/expression-error.ts";
@@ -36,7 +37,7 @@ async function patternsOf(sources: readonly PatternSource[], io: ProgramIo): Pro
   const patterns: string[] = [];
   for (const source of sources) {
     const text = "text" in source ? source.text : await wholeText(io, source.file);
-    if ("text" in source || text !== "") patterns.push(...text.replace("text" in source ? "" : /\n$/, "").split("\n"));
+    if ("text" in source || text !== "") addAll(patterns, text.replace("text" in source ? "" : /\n$/, "").split("\n"));
   }
   return [...new Set(patterns)];
 }

@@ -54,10 +54,11 @@ export class Printer {
   }
 
   private parts({ text, number, offset }: Line, name: string | undefined, selected: boolean): boolean {
+    let [counted, at] = [0, offset];
     for (const { start, end } of this.spans(text)) {
       const part = text.slice(start, end);
       if (this.options.binary !== "text" && hasStrays(part)) return false;
-      const at = this.options.offsets ? offset + sizeOf(text.slice(0, start)) : 0;
+      if (this.options.offsets) [counted, at] = [start, at + sizeOf(text.slice(counted, start))];
       this.output.write(`${this.head({ text: part, number, offset: at }, name, selected ? ":" : "-")}${this.color("match", part)}${this.options.end}`);
     }
     return true;

@@ -1,4 +1,5 @@
 /** Finds what an expression matches in steps that no text can multiply: all ways are followed at once. */
+import { largest } from "../../ground/platform/long-lists.ts";
 import type { Node } from "./tree.ts";
 
 export class Ends {
@@ -18,7 +19,7 @@ export class Ends {
   /** Where the longest match that begins at `start` ends; undefined: there is none. */
   from(start: number, text: string): number | undefined {
     const ends = this.of(this.node, new Set([start]), text);
-    return ends.size === 0 ? undefined : Math.max(...ends);
+    return ends.size === 0 ? undefined : largest(ends);
   }
 
   private of(node: Node, starts: ReadonlySet<number>, text: string): ReadonlySet<number> {

@@ -20,7 +20,7 @@ class Side {
   private readonly tester: RegExp;
   private finder: RegExp | undefined;
   private scanner: RegExp | undefined;
-  private readonly longer = new Map<number, RegExp>();
+  private readonly longer = new Map<string, RegExp>();
   /** for an expression on which the engine could work for ever, such as `(a+)+b` */
   private readonly ends: Ends | undefined;
 
@@ -53,9 +53,7 @@ class Side {
     while (best !== null && this.from.mayFallShort) {
       const end = best.index + best[0].length;
       if (end === text.length) break;
-      const pattern = this.reaching(this.restOf(text, end));
-      pattern.lastIndex = best.index;
-      const next = pattern.exec(text);
+      const next = this.reaching(text, best.index, end, 1);
       if (next === null) break;
       best = next;
     }
@@ -63,29 +61,42 @@ class Side {
   }
 
   private search(ends: Ends, text: string, from: number): RegExpExecArray | null {
-    if (!ends.isIn(text)) return null;
+    if (from === 0 && !ends.isIn(text)) return null;
     for (let start = from; start <= text.length; start++) {
       const end = ends.from(start, text);
-      if (end === undefined) continue;
-      // what its groups hold
-      const pattern = this.reaching(this.restOf(text, end) + 1);
-      pattern.lastIndex = start;
-      return pattern.exec(text);
+      // for what its groups hold
+      if (end !== undefined) return this.reaching(text, start, end, 0);
     }
     return null;
   }
 
-  private restOf(text: string, end: number): number {
-    return this.wide ? [...text.slice(end)].length : text.length - end;
+  /**
+   * A match from `start` that goes at least `beyond` characters past `end`. The engine has to count characters to know where it is: those that are
+   * left, or those that it has matched, whichever are fewer. A line of JSON has megabytes.
+   */
+  private reaching(text: string, start: number, end: number, beyond: number): RegExpExecArray | null {
+    const byRest = text.length - end <= end - start;
+    // one character stays before it, for the edges of words and lines
+    const cut = byRest ? 0 : Math.max(0, start - 2);
+    const pattern = this.followedBy(
+      byRest ? `(?![^]{${this.lengthOf(text.slice(end)) + 1 - beyond}})` : `(?<=[^]{${this.lengthOf(text.slice(cut, end)) + beyond}})`,
+    );
+    pattern.lastIndex = start - cut;
+    const found = pattern.exec(text.slice(cut));
+    if (found !== null) found.index += cut;
+    return found;
   }
 
-  /** Matches only where fewer characters than `rest` are left behind it. */
-  private reaching(rest: number): RegExp {
-    let pattern = this.longer.get(rest);
+  private lengthOf(text: string): number {
+    return this.wide ? [...text].length : text.length;
+  }
+
+  private followedBy(condition: string): RegExp {
+    let pattern = this.longer.get(condition);
     if (pattern === undefined) {
       if (this.longer.size >= LENGTHS_MAX) this.longer.clear();
-      pattern = this.made(`(?:${this.from.source})(?![^]{${rest}})`, "y");
-      this.longer.set(rest, pattern);
+      pattern = this.made(`(?:${this.from.source})${condition}`, "y");
+      this.longer.set(condition, pattern);
     }
     return pattern;
   }
@@ -107,6 +118,9 @@ export class Expression {
   private wide: Side | undefined;
   /** what it looks for is the same in all texts */
   private readonly isPlain: boolean;
+  /** a line is asked about once for each match in it */
+  private lastText = "";
+  private lastIsWide = false;
 
   /** @param make told whether the text goes beyond ASCII @throws ExpressionError */
   constructor(make: (wide: boolean) => Source) {
@@ -135,6 +149,11 @@ export class Expression {
   }
 
   private sideFor(text: string): Side {
-    return this.isPlain || !BEYOND_ASCII.test(text) ? this.narrow : (this.wide ??= new Side(this.wideSource, true));
+    if (this.isPlain) return this.narrow;
+    if (text !== this.lastText) {
+      this.lastText = text;
+      this.lastIsWide = BEYOND_ASCII.test(text);
+    }
+    return this.lastIsWide ? (this.wide ??= new Side(this.wideSource, true)) : this.narrow;
   }
 }

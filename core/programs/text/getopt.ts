@@ -1,4 +1,5 @@
 /** Options as getopt_long(3) reads them, with its complaints: letters in groups, values that follow at once, long names cut short. */
+import { addAll } from "../../ground/platform/long-lists.ts";
 
 /** The program was called wrongly, or cannot go on. */
 export class Refusal extends Error {
@@ -59,7 +60,7 @@ export class Arguments {
       else if (word.startsWith("--")) this.long(word, rest, table);
       else this.letters(word, rest, table);
     }
-    this.words.push(...rest);
+    addAll(this.words, rest);
   }
 
   /** The problem as GNU's programs tell it. */

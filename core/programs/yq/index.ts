@@ -1,6 +1,7 @@
 /** yq, as guides read and change manifests with it. Its language is nearly jq's, so jq does the work, on each document as JSON. */
 import { Readable } from "node:stream";
 import { type Document, parseAllDocuments } from "yaml";
+import { addAll } from "../../ground/platform/long-lists.ts";
 import { yamlValue } from "../../ground/platform/yaml-value.ts";
 import { writeFileSync } from "../../ground/platform/rights/fs.ts";
 import { jq } from "../jq/index.ts";
@@ -52,8 +53,11 @@ async function evaluate(io: ProgramIo, options: Arguments, [filter, ...files]: s
     const found = parseAllDocuments(bytes.toString("utf8"), { ...YAML_OPTIONS, merge: true });
     const [wrong] = found.flatMap(({ errors }) => errors);
     if (wrong !== undefined) throw new YqError(`bad file '${file}': yaml: ${wrong.message.split(":\n")[0]!}`);
-    documents.push(...found);
-    values.push(...found.map((document) => yamlValue(document, (words) => new YqError(`bad file '${file}': ${words}`))));
+    addAll(documents, found);
+    addAll(
+      values,
+      found.map((document) => yamlValue(document, (words) => new YqError(`bad file '${file}': ${words}`))),
+    );
   }
   if (values.length === 0) values.push(null);
   const results = await filtered(io, filter!, values);

@@ -44,3 +44,15 @@ declare -A m=([k]=1); a=(1); for i in 2 3; do m[$i]=$(m[k]=9; a+=(9); echo ${#m[
 ( { until [ -e go ]; do sleep 0.05; done; echo "${a[@]}" ${m[k]}; a[0]=late; } > out.tmp && mv out.tmp out & ); a[1]=new; m[k]=new; touch go; until [ -e out ]; do sleep 0.05; done; cat out; echo "${a[@]}"
 ### the keys that one long list has and another lacks
 seq 20000 | sed 's|^|/k/é.|' > a; sed '7d; 19999s/$/x/' a > b; echo >> b; grep -vFxf b a; grep -noFxf b a | tail -2; grep -cFxf b a; printf 'x\n\n/k/éx1\n' | grep -nFxf b
+### more words than a call of JavaScript takes
+seq 130000 > n; set -- $(cat n); echo $# ${130000}; grep -cFxf n n
+### a sum of many numbers
+seq 20000 | paste -sd+ | bc; seq 9000 | paste -sd- | bc
+### one long line of JSON, taken apart
+seq 6000 | sed 's/.*/{"key":"k&","value":"v&"}/' | paste -sd, | sed 's/^/é/' > j
+grep -oE '"(key|value)":"[^"]*"' j | tail -2; grep -ob '"k600."' j; sed -E 's/"(key|keys|value)":"(.)/\2/g' j | md5sum
+awk '{ s = $0; while (match(s, /"key":"[^"]*"/)) { last = substr(s, RSTART, RLENGTH); s = substr(s, RSTART + RLENGTH) } print last }' j
+### the longest match, at any place of a line
+for line in 'ab abc' 'x😀abc abc and much more behind it' 'xabc ab abcd 😀😀 abc and much more behind it'; do
+  echo "$line" | grep -oE '\<(a|ab|abc)'; echo "$line" | grep -owE 'a|ab|abc'; echo "$line" | sed -E 's/^(a|ab)|😀(a|ab|abc)|(😀|😀😀)/[&]/g'
+done

@@ -2,6 +2,7 @@
  * Form of a transaction (etcd server/etcdserver/api/v3rpc/key.go): sizes and every operation first, then what may not
  * stand together in one branch. All throw EtcdError.
  */
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import type * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
 import { EtcdError } from "../../../ground/proto/errors.ts";
 import { checkDeleteRange, checkPut, checkRange } from "./range-put-delete.ts";
@@ -62,7 +63,7 @@ function branchWrites(operations: readonly pb.RequestOp[]): Writes {
       if (deletedBy(key, deletions)) throw new EtcdError("DuplicateKey");
       puts.add(key);
     }
-    deletions.push(...then.deletions, ...otherwise.deletions);
+    addAll(deletions, then.deletions.concat(otherwise.deletions));
   }
   for (const { requestPut: request } of operations) if (request !== undefined) addPut(request.key.toString("latin1"), puts, deletions);
   return { puts, deletions };

@@ -1,4 +1,5 @@
 /** file: what a file is, told by its first bytes. */
+import { largest } from "../../../ground/platform/long-lists.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { ownPath, ownStat, statOf, targetOf } from "./own-path.ts";
@@ -73,7 +74,7 @@ const LOOKED_AT = 7 * 1024 * 1024;
 async function file(call: Tool): Promise<void> {
   const { io, words } = call;
   call.operand(0);
-  const width = Math.max(...words.map(({ length }) => length)) + 2;
+  const width = largest(words.map(({ length }) => length)) + 2;
   for (const name of words) {
     const start = call.has("b") ? "" : `${name}:`.padEnd(width);
     const stats = call.has("L") ? statOf(io, name) : ownStat(io, name);

@@ -1,5 +1,6 @@
 /** nl, tac, rev, paste and shuf: lines in another shape or order. */
 import { randomInt } from "node:crypto";
+import { largest } from "../../../ground/platform/long-lists.ts";
 import type { Commands } from "./command.ts";
 import { writeMade } from "./made.ts";
 import { linesOf, Refusal, type Tool, tool } from "./tool.ts";
@@ -105,7 +106,7 @@ async function paste(call: Tool): Promise<void> {
     fields.map((field, at) => (at === 0 ? field : between[(at - 1) % between.length]! + field)).join("") + end;
   const rows = call.has("s")
     ? columns
-    : Array.from({ length: Math.max(...columns.map(({ length }) => length)) }, (_, at) => columns.map((column) => column[at] ?? ""));
+    : Array.from({ length: largest(columns.map(({ length }) => length)) }, (_, at) => columns.map((column) => column[at] ?? ""));
   call.write(rows.map(joined).join(""));
 }
 

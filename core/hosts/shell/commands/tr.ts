@@ -1,4 +1,5 @@
 /** tr: characters into others, or away. */
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import type { Commands } from "./command.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 
@@ -52,7 +53,11 @@ function listOf(text: string): Listed {
       at += repeated[0].length - 1 - repeated[1]!.length;
       const count = Number.parseInt(repeated[2] || "0", repeated[2]!.startsWith("0") ? 8 : 10);
       if (count === 0) filler = { at: bytes.length, byte };
-      else bytes.push(...Array.from({ length: count }, () => byte));
+      else
+        addAll(
+          bytes,
+          Array.from({ length: count }, () => byte),
+        );
       continue;
     }
     const start = at;

@@ -1,5 +1,6 @@
 /** `name=value`, `name[key]=value`, `name=(a b)`: what stands in front of a command, and behind `declare`. */
 import type { Assignment } from "unbash";
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import type { Expander } from "./expansion.ts";
 import { traceQuoted } from "./quote.ts";
 import { wordOf } from "./syntax.ts";
@@ -13,7 +14,11 @@ export async function givenBy(node: Assignment, words: Expander): Promise<Given>
   const elements: [string | undefined, string][] = [];
   for (const element of value.elements) {
     const keyed = /^\[((?:[^\][]|\[[^\]]*\])*)\]=([\s\S]*)$/.exec(element.text);
-    if (keyed === null) elements.push(...(await words.fields(element)).map((text): [undefined, string] => [undefined, text]));
+    if (keyed === null)
+      addAll(
+        elements,
+        (await words.fields(element)).map((text): [undefined, string] => [undefined, text]),
+      );
     else
       elements.push([await words.text(wordOf(keyed[1] === "" ? "''" : keyed[1]!)), await words.text(wordOf(keyed[2] === "" ? "''" : keyed[2]!), "assignment")]);
   }

@@ -1,5 +1,6 @@
 /** Words worked out: braces, ~, parameters, commands, sums, then fields and names of files, in the order of bash. */
 import type { HereDocBody, ParameterExpansionPart, ProcessSubstitutionPart, Script, Word, WordPart } from "unbash";
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import { spreadBraces } from "./braces.ts";
 import { Fields, type Kind } from "./fields.ts";
 import { filesOf } from "./globs.ts";
@@ -38,7 +39,7 @@ export class Expander {
     for (const word of words) {
       // most words are only text
       if (word.parts === undefined && !/[\\~]/.test(word.text)) found.push(word.value);
-      else found.push(...(await this.fields(word)));
+      else addAll(found, await this.fields(word));
     }
     return found;
   }
@@ -53,7 +54,7 @@ export class Expander {
       await this.add(typeof one === "string" ? wordOf(one) : one, fields, "text", "argument");
       for (const { text, pattern } of fields.finished()) {
         if (pattern === undefined || this.shell.options.has("noglob")) found.push(text);
-        else found.push(...(await this.names(text, pattern)));
+        else addAll(found, await this.names(text, pattern));
       }
     }
     return found;

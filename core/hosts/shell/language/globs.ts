@@ -1,4 +1,5 @@
 /** Patterns for names of files. */
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import { isPattern, matches, unquoted } from "./patterns.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 
@@ -20,7 +21,7 @@ export async function filesOf(pattern: string, cwd: string, fs: HostFileSystem, 
   for (const [at, part] of parts.entries()) {
     const last = at === parts.length - 1;
     const next: string[] = [];
-    for (const before of found) next.push(...(await step(before, part, last, cwd, fs, options)));
+    for (const before of found) addAll(next, await step(before, part, last, cwd, fs, options));
     found = next;
     if (found.length === 0) return [];
   }
@@ -56,7 +57,7 @@ async function foldersBelow(before: string, cwd: string, fs: HostFileSystem, opt
   const found = [before];
   for (const name of names) {
     const info = await fs.lstat(fs.resolvePath(place, name)).catch(() => undefined);
-    if (info?.isDirectory === true && !info.isSymbolicLink) found.push(...(await foldersBelow(`${before}${name}/`, cwd, fs, options)));
+    if (info?.isDirectory === true && !info.isSymbolicLink) addAll(found, await foldersBelow(`${before}${name}/`, cwd, fs, options));
   }
   return found;
 }

@@ -1,5 +1,6 @@
 /** One command: its words, assignments and files, and then the function, built-in or program that it names. */
 import { type Assignment, type Command } from "unbash";
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import { givenBy, textOf } from "./assignments.ts";
 import { builtins, declaring } from "./builtins/index.ts";
@@ -39,8 +40,8 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
       continue;
     }
     const fields = word.type === "Assignment" ? await run.words.fields(wordOf(word.text)) : await run.words.words([word]);
-    argv.push(...fields);
-    given.push(...fields);
+    addAll(argv, fields);
+    addAll(given, fields);
   }
   const assignments = node.prefix.filter((part) => part.type === "Assignment");
   const { redirects } = node;

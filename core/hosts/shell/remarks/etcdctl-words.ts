@@ -1,4 +1,5 @@
 /** The shape of an etcdctl command line: which words are flags, which are values, which are the command. */
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import { type CommandWords, programOf } from "./correction.ts";
 
 /** v3 flags that take a value, without dashes; others take none. */
@@ -37,7 +38,7 @@ export function etcdctlWords(command: CommandWords): EtcdctlWords | undefined {
   for (let at = 1; at < command.words.length; at++) {
     const word = command.words[at]!;
     if (word === "--") {
-      positional.push(...command.words.slice(at + 1));
+      addAll(positional, command.words.slice(at + 1));
       break;
     }
     if (!word.startsWith("-") || word === "-") positional.push(word);

@@ -1,4 +1,5 @@
 /** Keys as Vim writes them: "a", "<Esc>", "<C-r>", "<Up>". A program that has the whole terminal gets them all, also Ctrl-C. */
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import { graphemes } from "../editor/width.ts";
 
 const SEQUENCES: Readonly<Record<string, string>> = {
@@ -41,7 +42,7 @@ export function typedKeys(data: string): string[] {
       rest = rest.slice(1);
     } else {
       const text = /^[^\x00-\x1f\x7f]+/.exec(rest)![0];
-      keys.push(...graphemes(text));
+      addAll(keys, graphemes(text));
       rest = rest.slice(text.length);
     }
   }

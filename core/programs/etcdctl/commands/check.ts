@@ -1,5 +1,6 @@
 /** check perf and check datascale: a load for a minute, judged by etcdctl's own bounds. */
 import { randomBytes } from "node:crypto";
+import { largest } from "../../../ground/platform/long-lists.ts";
 import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
@@ -125,7 +126,7 @@ const perf: Command = {
         for (const [text, count] of result.errors) io.stdout.write(`FAIL: ERROR(${text}) -> ${count}\n`);
       }
       const rate = result.latencies.length / result.seconds;
-      const slowest = Math.max(0, ...result.latencies);
+      const slowest = largest(result.latencies);
       const spread = deviation(result.latencies);
       say(rate / limit > 0.9, `PASS: Throughput is ${Math.floor(rate) + 1} writes/s`, `FAIL: Throughput too low: ${Math.floor(rate) + 1} writes/s`);
       say(slowest <= 0.5, `PASS: Slowest request took ${slowest.toFixed(6)}s`, `Slowest request took too long: ${slowest.toFixed(6)}s`);

@@ -1,6 +1,7 @@
 /** Manifests as `-f` names them: files, folders, stdin; YAML or JSON, several documents, lists taken apart. */
 import { join } from "node:path/posix";
 import { type Document, parseAllDocuments } from "yaml";
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import { yamlValue } from "../../../ground/platform/yaml-value.ts";
 import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";
@@ -76,7 +77,7 @@ export async function readManifests(session: Session, names: readonly string[], 
     if (sources.length === 0) throw new KubectlError(`error reading [${name}]: recognized file extensions are [.json .yaml .yml]`);
     for (const source of sources) {
       const text = name === "-" ? await session.readStdin() : isUrl ? await fetched(session, name) : session.read(source).toString();
-      for (const document of documentsOf(text, source)) found.push(...objectsOf(document, source, check));
+      for (const document of documentsOf(text, source)) addAll(found, objectsOf(document, source, check));
     }
   }
   if (found.length === 0) throw new KubectlError(`no objects passed to ${session.command.split(" ")[1]!}`);

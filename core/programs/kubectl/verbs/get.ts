@@ -1,4 +1,5 @@
 /** `kubectl get`: tables that the server prints, objects in any other form, and both as they change. */
+import { addAll } from "../../../ground/platform/long-lists.ts";
 import { parseQuantity } from "../../../kubernetes/schema/quantity.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { type Mapping, objectName, pathOf } from "../connection/discovery.ts";
@@ -147,7 +148,7 @@ class Getter {
       });
       const table = readTable(answer, wanted.mapping);
       columns = table.columns;
-      rows.push(...table.rows);
+      addAll(rows, table.rows);
       resourceVersion = textAt(answer, "metadata.resourceVersion");
       next = textAt(answer, "metadata.continue") || undefined;
     }
@@ -250,8 +251,11 @@ class Getter {
           one.name === undefined
             ? await listAll(session, one.mapping, one.namespace, { selector: flags.string("selector"), fieldSelector: flags.string("field-selector") })
             : [await client.get<KubeObject>(this.path(one))];
-        found.push(...objects);
-        mappings.push(...objects.map(() => one.mapping));
+        addAll(found, objects);
+        addAll(
+          mappings,
+          objects.map(() => one.mapping),
+        );
       } catch (error) {
         this.failed(one, error);
       }

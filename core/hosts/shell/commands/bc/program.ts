@@ -230,12 +230,12 @@ export class BcProgram {
     );
   }
   private chain(part: () => Value, operators: Readonly<Record<string, (a: Decimal, b: Decimal) => Decimal>>): Value {
-    let value = part();
-    for (let token = this.taken(...Object.keys(operators)); token !== undefined; token = this.taken(...Object.keys(operators))) {
-      const [left, right, operator] = [value, part(), operators[token]!];
-      value = () => operator(left(), right());
-    }
-    return value;
+    const first = part();
+    const signs = Object.keys(operators);
+    // a list, and not calls within calls: `paste -sd+ | bc` adds up whole files
+    const rest: [operator: (a: Decimal, b: Decimal) => Decimal, right: Value][] = [];
+    for (let token = this.taken(...signs); token !== undefined; token = this.taken(...signs)) rest.push([operators[token]!, part()]);
+    return rest.length === 0 ? first : () => rest.reduce((left, [operator, right]) => operator(left, right()), first());
   }
   private negation(): Value {
     if (this.taken("!") === undefined) return this.relation();

@@ -1,4 +1,5 @@
 /** `ls -l`: modes, links, owners, sizes and times in columns. */
+import { largest } from "../../../../ground/platform/long-lists.ts";
 import { formatted as dateText } from "../../../../programs/dates/format.ts";
 import { letters } from "../modes.ts";
 import { bytesOf, shortSize } from "../sizes.ts";
@@ -40,7 +41,7 @@ export function longList(call: Tool, entries: readonly Entry[], labels: readonly
   // names stand left, numbers right
   const column = (database: Database, id: "uid" | "gid"): string[] => {
     const names = entries.map(({ stats }) => (call.has("n") ? String(stats?.[id] ?? 0) : call.accounts.name(database, stats?.[id])));
-    const width = Math.max(...names.map((name) => name.length));
+    const width = largest(names.map((name) => name.length));
     return names.map((name) => (/^\d+$/.test(name) ? name : name.padEnd(width)));
   };
   const [users, groups] = [column("passwd", "uid"), column("group", "gid")];
@@ -54,7 +55,7 @@ export function longList(call: Tool, entries: readonly Entry[], labels: readonly
     sizeText(call, entry.info.size),
     timeText(call, entry),
   ]);
-  const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
+  const widths = (rows[0] ?? []).map((_, column) => largest(rows.map((row) => row[column]!.length)));
   return rows
     .map((row, at) => {
       const { target } = entries[at]!;

@@ -1,4 +1,5 @@
 /** tar: archives of a host's folders, as people write its options. What it cannot do without goes to pack.ts and unpack.ts. */
+import { addAll } from "../../../../ground/platform/long-lists.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { GzipError } from "../../gzip-stream.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
@@ -90,7 +91,10 @@ async function named(io: ProgramIo, asked: Arguments): Promise<readonly Member[]
       .toString("utf8")
       .split(asked.has("null") ? "\0" : "\n")
       .filter(Boolean);
-    members.push(...names.map((name) => ({ ...member, name, isList: false })));
+    addAll(
+      members,
+      names.map((name) => ({ ...member, name, isList: false })),
+    );
   }
   return members;
 }

@@ -1,4 +1,5 @@
 /** compgen, as far as scripts use it: which variables, functions and files there are. */
+import { addAll } from "../../../../ground/platform/long-lists.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 
 const ACTIONS: Readonly<Record<string, string>> = { "-v": "variable", "-e": "export" };
@@ -11,8 +12,8 @@ async function compgen({ argv, shell, run, out, fail }: BuiltinCall): Promise<nu
     const flag = words.shift()!;
     if (flag === "--") break;
     const action = flag === "-A" ? words.shift() : ACTIONS[flag];
-    if (flag === "-G") files.push(...(await run.words.matching(words.shift() ?? "")));
-    else if (flag === "-W") names.push(...(words.shift()?.match(/\S+/g) ?? []));
+    if (flag === "-G") addAll(files, await run.words.matching(words.shift() ?? ""));
+    else if (flag === "-W") addAll(names, words.shift()?.match(/\S+/g) ?? []);
     else if (action === "variable") names.push(...shell.variables.names());
     else if (action === "export") names.push(...Object.keys(shell.variables.exported()).sort());
     else if (action === "function") names.push(...[...shell.functions.keys()].sort());
