@@ -25,7 +25,7 @@
           <button class:sel={event.id === selected} aria-pressed={event.id === selected} onclick={() => (screen.selection = event.id === selected ? null : { kind: "event", event })}>
             <span class="when mono faint">{clock(event.at)}</span>
             <span class="who">{event.host === "" ? text.timeline.lab : event.host}</span>
-            <span class={event.tone === "plain" ? "muted" : event.tone} class:strong={event.kind === "leader"}>{lab.named(event.text)}{#if also.length > 0}<span class="also faint">{text.happened.also(also)}</span>{/if}</span>
+            <span class={event.tone === "plain" ? "muted" : event.tone} class:strong={event.kind === "leader"}>{lab.named(event.text)}{#if also.length > 0}<span class="also faint">{` ${text.happened.also(also)}`}</span>{/if}</span>
           </button>
         </li>
       {/each}
@@ -41,6 +41,6 @@
   button:not(.btn):focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
   .when { font-size: 11px; }
   .who { font-weight: 600; }
-  .also { font-weight: 400; padding-left: 6px; }
+  .also { font-weight: 400; padding-left: 2px; }
   .sel { background: var(--accent-soft); border-left-color: var(--accent); }
 </style>

@@ -9,10 +9,11 @@
   interface Props {
     readonly revisions: readonly KeyRevision[];
     readonly compactRevision: number;
+    readonly unsearched?: boolean;
     readonly at: number | null;
     readonly onchoose: (revision: number) => void;
   }
-  const { revisions, compactRevision, at, onchoose }: Props = $props();
+  const { revisions, compactRevision, unsearched = false, at, onchoose }: Props = $props();
   const t = text.keys;
 
   const EXCERPT_CHARS = 60;
@@ -25,6 +26,7 @@
 <ol data-testid="key-history">
   {#each revisions as step, index (step.revision)}
     {@const before = revisions[index + 1]}
+    {@const change = before === undefined && step.version !== 1 ? t.oldestKept(step.revision) : t.diff(step.revision, before?.revision ?? null)}
     <li>
       <span class="rail" aria-hidden="true"></span>
       <button aria-expanded={at === step.revision} class:sel={at === step.revision} onclick={() => onchoose(step.revision)}>
@@ -33,8 +35,8 @@
         <span class="grow cut faint mono right">{step.deleted ? "" : step.unkept === true ? left : (excerptOf(step.value, EXCERPT_CHARS) ?? t.notText)}</span>
       </button>
       {#if at === step.revision}
-        <div class="diff mono" role="group" aria-label={t.diff(step.revision, before?.revision ?? null)}>
-          <p class="faint">{t.diff(step.revision, before?.revision ?? null)}</p>
+        <div class="diff mono" role="group" aria-label={change}>
+          <p class="faint">{change}</p>
           {#if step.unkept === true || before?.unkept === true}<p class="faint">{left}</p>
           {:else}<ValueDiff before={valueOf(before)} after={valueOf(step)} />{/if}
         </div>
@@ -42,6 +44,7 @@
     </li>
   {/each}
 </ol>
+{#if unsearched}<p class="faint small note">{t.unsearched}</p>{/if}
 {#if compactRevision > 0}<p class="faint small note">{t.compacted(compactRevision)}</p>{/if}
 
 <style>

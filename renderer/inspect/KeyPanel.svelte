@@ -1,12 +1,13 @@
 <!-- One key: its value as text, JSON or bytes, its facts, and its life by revision with what changed at each step. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
-  import type { KeyDetail, KeyRevision } from "../../core/lab/contract/protocol.ts";
+  import type { Commands, KeyDetail, KeyRevision } from "../../core/lab/contract/protocol.ts";
   import { prettyJson, printableKey, textOf } from "../derive/bytes.ts";
   import { count, size as sizeOf } from "../derive/format.ts";
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
   import { keys, lab, screen } from "../state/app.ts";
+  import { Rereading } from "../state/rereading.ts";
   import { text } from "../text/index.ts";
   import KeyHistory from "./KeyHistory.svelte";
   import PanelHead from "./PanelHead.svelte";
@@ -18,18 +19,18 @@
   const name = untrack(() => props.name);
   const t = text.keys;
   const HISTORY_MAX = 100;
+  const REFRESH_MS = 120;
 
   let found = $state.raw<KeyDetail | null>(null);
-  let revisions = $state.raw<readonly KeyRevision[]>([]);
-  let compactRevision = $state(0);
+  let history = $state.raw<Commands["keys.history"]["reply"] | null>(null);
   let status = $state<"loading" | "ready" | "failed">("loading");
   let failure = $state("");
   let historyFailure = $state("");
   let chosenFormat = $state<ValueFormat | null>(null);
   let at = $state<number | null>(null);
   let asked = 0;
-  let again: ReturnType<typeof setTimeout> | undefined;
 
+  const revisions = $derived(history?.revisions ?? []);
   const shown = $derived(at === null ? null : (revisions.find((step) => step.revision === at) ?? null));
   const value = $derived(shown?.value ?? found?.value ?? "");
   const format = $derived.by((): ValueFormat => {
@@ -38,34 +39,42 @@
     return words === null ? "hex" : prettyJson(words) === null ? "text" : "json";
   });
 
-  async function read(): Promise<void> {
-    asked += 1;
+  const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+  async function readValue(): Promise<void> {
     const mine = asked;
-    const { then } = keys;
     try {
-      const detail = await lab.call("keys.get", { key: name, revision: then });
+      const detail = await lab.call("keys.get", { key: name, revision: keys.then });
       if (mine !== asked) return;
       found = detail.found;
       status = "ready";
-      await readHistory(mine, then);
     } catch (error) {
       if (mine !== asked) return;
       status = "failed";
-      failure = error instanceof Error ? error.message : String(error);
+      failure = messageOf(error);
     }
   }
 
-  /** Read apart from the value: it takes longer, and without it the value is still worth showing. */
-  async function readHistory(mine: number, then: number): Promise<void> {
+  async function readHistory(): Promise<void> {
+    const mine = asked;
+    const { then } = keys;
     try {
-      const history = await lab.call("keys.history", { key: name, limit: HISTORY_MAX });
+      const read = await lab.call("keys.history", { key: name, limit: HISTORY_MAX });
       if (mine !== asked) return;
-      revisions = then === 0 ? history.revisions : history.revisions.filter((step) => step.revision <= then);
-      compactRevision = history.compactRevision;
+      history = then === 0 ? read : { ...read, revisions: read.revisions.filter((step) => step.revision <= then) };
       historyFailure = "";
     } catch (error) {
-      if (mine === asked) historyFailure = error instanceof Error ? error.message : String(error);
+      if (mine === asked) historyFailure = messageOf(error);
     }
+  }
+
+  // apart: a history takes longer, and without it the value is still worth showing
+  const readings = [new Rereading(readValue, REFRESH_MS), new Rereading(readHistory, REFRESH_MS)];
+
+  /** What is on its way is of another moment, or of a connection that is no more. */
+  function read(): void {
+    asked += 1;
+    for (const one of readings) one.now();
   }
 
   // of a long life the older values are read when they are looked at
@@ -79,28 +88,26 @@
     const mine = asked;
     try {
       const then = await lab.call("keys.get", { key: name, revision });
-      if (mine === asked) revisions = revisions.map((step) => (step.revision === revision ? { revision, version, deleted, value: then.found?.value ?? "" } : step));
+      const whole = { revision, version, deleted, value: then.found?.value ?? "" };
+      if (mine === asked && history !== null) history = { ...history, revisions: revisions.map((step) => (step.revision === revision ? whole : step)) };
     } catch (error) {
-      if (mine === asked) historyFailure = error instanceof Error ? error.message : String(error);
+      if (mine === asked) historyFailure = messageOf(error);
     }
   }
 
   onMount(() => {
     const stop = lab.on("keys", (change) => {
       if (change.keys.length > 0 && !change.keys.includes(name)) return;
-      again ??= setTimeout(() => {
-        again = undefined;
-        void read();
-      }, 120);
+      for (const one of readings) one.soon();
     });
     return () => {
       stop();
-      clearTimeout(again);
+      for (const one of readings) one.stop();
     };
   });
   $effect(() => {
     void lab.epoch;
-    if (lab.connected || keys.then > 0) untrack(() => void read());
+    if (lab.connected || keys.then > 0) untrack(read);
   });
 
   function edit(): void {
@@ -114,7 +121,7 @@
   <p class="muted small">{t.loading}</p>
 {:else if status === "failed"}
   <p class="bad small">{t.failed} {failure}</p>
-  <button class="btn again" onclick={() => void read()}>{t.again}</button>
+  <button class="btn again" onclick={read}>{t.again}</button>
 {:else}
   <div class="bar">
     <button class="btn" disabled={!lab.connected} onclick={edit}><Icon name="edit" size={14} />{t.edit}</button>
@@ -142,9 +149,10 @@
   {/if}
   {#if historyFailure !== ""}
     <p class="bad small">{t.historyFailed} {historyFailure}</p>
-    <button class="btn again" onclick={() => void read()}>{t.again}</button>
+    <button class="btn again" onclick={read}>{t.again}</button>
   {/if}
-  <KeyHistory {revisions} {compactRevision} {at} onchoose={(revision) => (at = revision === at ? null : revision)} />
+  {#if history !== null}<KeyHistory {...history} {at} onchoose={(revision) => (at = revision === at ? null : revision)} />
+  {:else if historyFailure === ""}<p class="muted small">{t.loadingHistory}</p>{/if}
 {/if}
 
 <style>

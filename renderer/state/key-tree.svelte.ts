@@ -76,18 +76,6 @@ export class KeyTree {
     this.open = open;
   }
 
-  /** Opens every level above a key. */
-  reveal(key: string): void {
-    const open = new Set(this.open);
-    let path = "";
-    for (let label = labelOf(key, path); label !== null; label = labelOf(key, path)) {
-      path += label;
-      open.add(path);
-    }
-    this.open = open;
-    void this.refresh();
-  }
-
   /** Reads every open level again. */
   async refresh(): Promise<void> {
     await Promise.all([...this.open].map((path) => this.#read(path)));
@@ -99,7 +87,7 @@ export class KeyTree {
     let whole = true;
     try {
       for (let jump = 0; ; jump += 1) {
-        const page = await this.#lab.call("keys.list", { prefix: base64OfText(path), after, limit: PAGE, revision: this.#revision() });
+        const page = await this.#lab.call("keys.list", { prefix: base64OfText(path), after, limit: PAGE, revision: this.#revision(), namesOnly: true });
         for (const key of page.keys) {
           const label = labelOf(textOf(key.key), path);
           if (label === null) continue;

@@ -5,6 +5,7 @@
 import type { KeySummary } from "../../core/lab/contract/protocol.ts";
 import { bytesOf, printableKey } from "../derive/bytes.ts";
 import type { LabStore } from "./lab.svelte.ts";
+import { Rereading } from "./rereading.ts";
 
 export interface KeyRow extends KeySummary {
   /** as printed */
@@ -64,7 +65,7 @@ export class KeysStore {
   readonly #lab: LabStore;
   #generation = 0;
   #changed: Set<string> | "many" = new Set();
-  #refresh: ReturnType<typeof setTimeout> | undefined;
+  readonly #refresh = new Rereading(() => this.#takeChanges(), REFRESH_MS);
   #paging = false;
 
   constructor(lab: LabStore) {
@@ -78,7 +79,7 @@ export class KeysStore {
         for (const key of change.keys) this.#changed.add(key);
         if (this.#changed.size > SINGLE_READS_MAX) this.#changed = "many";
       }
-      this.#refresh ??= setTimeout(() => void this.#takeChanges(), REFRESH_MS);
+      this.#refresh.soon();
     });
   }
 
@@ -99,20 +100,27 @@ export class KeysStore {
   /** The same, but once for many moments that one passes by. */
   reloadSoon(): void {
     this.#changed = "many";
-    this.#refresh ??= setTimeout(() => void this.#takeChanges(), REFRESH_MS);
+    this.#refresh.soon();
+  }
+
+  /** Nobody sees the table any more. The first page stays up to date, for the palette and the terminal's links. */
+  leave(): void {
+    if (this.rows.length <= PAGE) return;
+    this.#generation += 1;
+    this.rows = this.rows.slice(0, PAGE);
+    this.more = true;
   }
 
   /** Reads again what is loaded, from the first page on. */
   async reload(): Promise<void> {
     this.#generation += 1;
     const generation = this.#generation;
-    const wanted = Math.max(PAGE, this.rows.length);
     if (this.rows.length === 0) this.status = "loading";
     try {
       const rows: KeyRow[] = [];
       let more = true;
       let late = 0;
-      while (more && rows.length < wanted) {
+      while (more && rows.length < Math.max(PAGE, this.rows.length)) {
         const page = await this.#lab.call("keys.list", { prefix: this.prefix, after: rows.at(-1)?.key ?? "", limit: PAGE, revision: this.asOf });
         if (generation !== this.#generation) return;
         for (const key of page.keys) rows.push({ ...key, name: printableKey(key.key) });
@@ -135,15 +143,21 @@ export class KeysStore {
   async loadMore(): Promise<void> {
     if (this.#paging || !this.more || this.status !== "ready" || this.rows.length >= ROWS_MAX) return;
     this.#paging = true;
-    const generation = this.#generation;
+    const { prefix, asOf } = this;
+    const isWanted = (): boolean => prefix === this.prefix && asOf === this.asOf && this.more && this.rows.length > 0;
     try {
-      const page = await this.#lab.call("keys.list", { prefix: this.prefix, after: this.rows.at(-1)?.key ?? "", limit: PAGE, revision: this.asOf });
-      if (generation !== this.#generation) return;
-      this.rows = [...this.rows, ...page.keys.map((key) => ({ ...key, name: printableKey(key.key) }))];
-      this.more = page.more;
-      this.count = page.count;
+      while (isWanted()) {
+        const after = this.rows.at(-1)!.key;
+        const page = await this.#lab.call("keys.list", { prefix, after, limit: PAGE, revision: asOf });
+        // what was read anew meanwhile may end at another key
+        if (!isWanted() || this.rows.at(-1)!.key !== after) continue;
+        this.rows = [...this.rows, ...page.keys.map((key) => ({ ...key, name: printableKey(key.key) }))];
+        this.more = page.more;
+        this.count = page.count;
+        return;
+      }
     } catch (error) {
-      if (generation === this.#generation) this.#fail(error);
+      if (isWanted()) this.#fail(error);
     } finally {
       this.#paging = false;
     }
@@ -160,7 +174,6 @@ export class KeysStore {
   }
 
   async #takeChanges(): Promise<void> {
-    this.#refresh = undefined;
     const changed = this.#changed;
     this.#changed = new Set();
     if (changed === "many" || this.status !== "ready" || this.rows.length <= PAGE) {
@@ -175,6 +188,10 @@ export class KeysStore {
         if (generation !== this.#generation) return;
         this.#place(key, found === null ? null : { ...found, name: printableKey(key) });
       }
+      // keys behind the last row count, too
+      const { count } = await this.#lab.call("keys.list", { prefix: this.prefix, after: "", limit: 1, revision: 0, namesOnly: true });
+      if (generation !== this.#generation) return;
+      this.count = count;
       this.changes += 1;
     } catch (error) {
       if (generation === this.#generation) this.#fail(error);
@@ -203,7 +220,6 @@ export class KeysStore {
     const rows = [...this.rows];
     if (row === null) rows.splice(low, 1);
     else rows.splice(low, there ? 1 : 0, row);
-    this.count += (row === null ? -1 : 0) + (row !== null && !there ? 1 : 0);
     this.rows = rows;
   }
 }

@@ -60,7 +60,7 @@ export const kubernetesText = {
   columns: { name: "name", namespace: "namespace", age: "age", version: "resourceVersion", key: "key in etcd", size: "value" },
   versionTitle: (revision: number) => `resourceVersion ${revision} is the key's mod_revision: etcd's own counter`,
   deleting: "being deleted",
-  more: (n: number) => `${plural(n, "more")} below`,
+  more: (n: number) => `${count(n)} more below`,
   filter: "Find by name",
   nothing: (what: string) => `No name has "${what}" in it`,
 

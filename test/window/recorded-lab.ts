@@ -2,6 +2,7 @@
  * A lab that plays believable, made-up data from one seed, so that the window can be seen, judged and tested without a
  * cluster. It follows the contract and looks like Raft from outside; nothing in it is Raft.
  */
+import { setTimeout as sleep } from "node:timers/promises";
 import { diskFaults } from "../../core/lab/contract/host-faults/index.ts";
 import { CommandError } from "../../core/lab/contract/host.ts";
 import type { ChangesFrame, LabHost } from "../../core/lab/contract/host.ts";
@@ -48,6 +49,8 @@ export class RecordedLab implements LabHost {
   readonly recorder: Recorder;
   /** every command that came, in order */
   readonly executed: CommandName[] = [];
+  /** so long an answer is on its way, as that of a busy cluster */
+  answerMs = 0;
   readonly #shells = new Map<string, RecordedShell>();
   readonly #listeners = new Set<(frame: ChangesFrame) => void>();
   readonly #now: () => number;
@@ -137,7 +140,7 @@ export class RecordedLab implements LabHost {
     try {
       const reply = this.#execute(name, args);
       this.#flush();
-      return Promise.resolve(reply);
+      return this.answerMs === 0 ? Promise.resolve(reply) : sleep(this.answerMs, reply);
     } catch (error) {
       return Promise.reject(error instanceof Error ? error : new Error(String(error)));
     }

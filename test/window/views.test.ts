@@ -160,6 +160,25 @@ describe.skipIf(chromiumPath === undefined)("the window in Chromium (apt-get ins
     expect(await page.getByTestId("key-list").getByRole("option").count()).toBeLessThan(60);
   });
 
+  test("keys that change faster than they can be read are shown all the same, with their history", async () => {
+    await open();
+    await page.getByTestId("view-keys").click();
+    const put = (key: string, value: string): Promise<unknown> => lab.execute("keys.put", { key: btoa(key), value: btoa(value) });
+    await put("/a/busy", "before");
+    await page.getByTestId("key-list").getByText("/a/busy").click();
+    await page.getByTestId("key-history").getByText("before").waitFor();
+    lab.answerMs = 500;
+    const writing = setInterval(() => void put("/a/busy", "meanwhile"), 40);
+    try {
+      await put("/a/new", "");
+      await page.getByTestId("key-list").getByText("/a/new").waitFor();
+      await page.getByTestId("key-value").getByText("meanwhile").waitFor();
+      await page.getByTestId("key-history").getByText("meanwhile").first().waitFor();
+    } finally {
+      clearInterval(writing);
+    }
+  });
+
   test("a window that only shows asks for nothing, in any view", async () => {
     await open();
     lab.freeze();

@@ -39,7 +39,13 @@ function checkLinkFault(value: unknown): Commands["fault.link"]["args"] {
   return args;
 }
 
-const keysList = { prefix: base64(KEY_CHARS_MAX, true), after: base64(KEY_CHARS_MAX, true), limit: integer(1, 5000), revision };
+const keysList = {
+  prefix: base64(KEY_CHARS_MAX, true),
+  after: base64(KEY_CHARS_MAX, true),
+  limit: integer(1, 5000),
+  revision,
+  namesOnly: (value: unknown, name: string) => value !== undefined && truth(value, name),
+};
 const keysGet = { key, revision };
 const keysHistory = { key, limit: integer(1, 1000) };
 const moment = amount(Number.MAX_SAFE_INTEGER);

@@ -87,15 +87,15 @@ export interface Commands
   "step.ticks": { args: { host: string; count: number }; reply: null };
   "fault.undo": { args: { id: string }; reply: null };
   "fault.heal": { args: Record<string, never>; reply: null };
-  /** Keys under a prefix (base64), after a key (base64, exclusive), as of a revision (0 = now). */
+  /** Keys under a prefix (base64), after a key (base64, exclusive), as of a revision (0 = now). `namesOnly`: no value is read for its size. */
   "keys.list": {
-    args: { prefix: string; after: string; limit: number; revision: number };
+    args: { prefix: string; after: string; limit: number; revision: number; namesOnly?: boolean };
     /** `late`, of the past: there were so many changes that one may be shown up to so many ms late */
     reply: { keys: readonly KeySummary[]; more: boolean; count: number; revision: number; late?: number };
   };
   "keys.get": { args: { key: string; revision: number }; reply: { found: KeyDetail | null; revision: number } };
-  /** Newest first, back to the last compaction. */
-  "keys.history": { args: { key: string; limit: number }; reply: { revisions: readonly KeyRevision[]; compactRevision: number } };
+  /** Newest first, back to the last compaction. `unsearched`: there was no time to look for lives before its present one. */
+  "keys.history": { args: { key: string; limit: number }; reply: { revisions: readonly KeyRevision[]; compactRevision: number; unsearched?: boolean } };
   "keys.put": { args: { key: string; value: string }; reply: { revision: number } };
   "keys.delete": { args: { key: string }; reply: { revision: number; deleted: number } };
   /** The user that the lab itself reads and writes keys as, kept in memory only; an empty name: none. Refused when the cluster does. */

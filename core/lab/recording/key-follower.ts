@@ -206,15 +206,9 @@ export class KeyFollower {
 
   private async rowsAt(revision: number, at: number): Promise<Map<string, KeyStep>> {
     const rows = new Map<string, KeyStep>();
-    for await (const page of rangePages(this.options.client(), {
-      start: ZERO,
-      end: ZERO,
-      revision,
-      limit: Number.POSITIVE_INFINITY,
-      bytesMax: READ_BYTES_MAX,
-    })) {
-      for (const { kv, valueBytes } of page.rows)
-        rows.set(kv.key.toString("latin1"), { at, ...factsOf(kv), valueBytes, ...(valueBytes < 0 && { value: null }) });
+    for await (const { answer, keysOnly } of rangePages(this.options.client(), { start: ZERO, end: ZERO, revision, bytesMax: READ_BYTES_MAX })) {
+      for (const kv of answer.kvs)
+        rows.set(kv.key.toString("latin1"), { at, ...factsOf(kv), ...(keysOnly ? { valueBytes: -1, value: null } : { valueBytes: kv.value.length }) });
       await this.pause(BREATH_MS);
     }
     return rows;

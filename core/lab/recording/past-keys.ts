@@ -7,6 +7,7 @@ import { CommandError } from "../contract/host.ts";
 import type { KeyBook } from "../contract/key-book.ts";
 import type { Commands } from "../contract/protocol.ts";
 import { wrapMember } from "../contract/recording-pack.ts";
+import type { KnownSize } from "../keys/key-list.ts";
 import type { Keys } from "../keys/keys.ts";
 import { deflateQuickly } from "./deflate.ts";
 
@@ -23,10 +24,8 @@ export class PastKeys {
     private readonly store?: Pick<Keys, "list" | "get" | "history">,
   ) {}
 
-  /** Long values are not read for their sizes alone; who followed the keys knows them. */
-  withSizes(page: Reply<"keys.list">): Reply<"keys.list"> {
-    return { ...page, keys: page.keys.map((one) => (one.valueBytes < 0 ? { ...one, valueBytes: this.book.sizeAt(one.key, one.modRevision) ?? -1 } : one)) };
-  }
+  /** Who followed the keys knows how long their values are. */
+  readonly knownSize: KnownSize = (key, revision) => this.book.sizeAt(key, revision);
 
   async list({ at, ...args }: Args<"recording.keys.list">): Promise<Reply<"keys.list">> {
     return this.book.covers(at) ? this.book.list({ ...args, at }) : this.asked().list(args);
@@ -49,7 +48,7 @@ export class PastKeys {
     // the store's reaches further back, if it is of the same life
     const older = stored?.revisions.filter((one) => one.revision <= newest!.revision) ?? [];
     const same = older[0] !== undefined && older[0].revision === newest!.revision && (newest!.unkept === true || older[0].value === newest!.value);
-    return same ? { revisions: older, compactRevision: stored!.compactRevision } : { revisions, compactRevision: 0 };
+    return same ? { ...stored!, revisions: older } : { revisions, compactRevision: 0 };
   }
 
   async read({ from, to, after, values }: Args<"recording.keys.read">): Promise<Reply<"recording.keys.read">> {

@@ -2,13 +2,14 @@
 import type { Client } from "../../etcd/client/index.ts";
 import type { RangeRequest, RangeResponse } from "../../ground/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../ground/proto/prefix-end.ts";
-import { type KubernetesCommands, REGISTRY_KEYS_MAX, type ResourceCount } from "../contract/kubernetes.ts";
+import { type KubernetesCommands, type ObjectSummary, REGISTRY_KEYS_MAX, type ResourceCount } from "../contract/kubernetes.ts";
+import { rangePages } from "../keys/range-pages.ts";
 import { detailOf, readObject } from "./decode-object.ts";
 import { Places } from "./places.ts";
 
 const CALL_MS = 5000;
 const PAGE = 5000;
-/** A page of values stays below this many objects, so that one answer is no burden. */
+/** Of one answer to a window. */
 const OBJECTS_MAX = 500;
 const ZERO = Buffer.from([0]);
 
@@ -64,13 +65,18 @@ export class Objects {
     const { decodeStored } = await this.schema();
     const prefix = Buffer.from(places.prefixOf(resource, namespace));
     const key = after === "" ? prefix : Buffer.concat([Buffer.from(after, "base64"), ZERO]);
-    const page = await this.range({ key, rangeEnd: prefixEnd(prefix), limit: Math.min(limit, OBJECTS_MAX), revision });
-    return {
-      objects: page.kvs.map((kv) => readObject(kv, places, decodeStored).summary),
-      more: page.more,
-      count: page.count,
-      revision: page.header?.revision ?? 0,
+    const read = async (): Reply<"kubernetes.objects"> => {
+      const objects: ObjectSummary[] = [];
+      let first: RangeResponse | undefined;
+      let more = false;
+      for await (const { answer } of rangePages(this.client(), { start: key, end: prefixEnd(prefix), revision, limit: Math.min(limit, OBJECTS_MAX) })) {
+        first ??= answer;
+        more = answer.more;
+        for (const kv of answer.kvs) objects.push(readObject(kv, places, decodeStored).summary);
+      }
+      return { objects, more, count: first?.count ?? 0, revision: first?.header?.revision ?? 0 };
     };
+    return this.answer(read());
   }
 
   async object({ key, revision }: Args<"kubernetes.object">): Reply<"kubernetes.object"> {

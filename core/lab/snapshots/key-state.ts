@@ -5,6 +5,7 @@ import { encodeRevision } from "../../etcd/mvcc/revision.ts";
 import { crc32c } from "../../ground/platform/crc32c.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
 import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { rangePages } from "../keys/range-pages.ts";
 import { keyRecords } from "./key-records.ts";
 
 export interface KeyAt {
@@ -21,8 +22,6 @@ export interface KeyState {
   readonly keys: ReadonlyMap<string, KeyAt>;
 }
 
-const PAGE = 2000;
-const CALL_MS = 10_000;
 const ZERO = Buffer.from([0]);
 
 /** Keys of a side beyond this are refused: a window could not show them either. */
@@ -56,16 +55,12 @@ export async function fileKeys(real: string): Promise<KeyState> {
 export async function liveKeys(client: Client): Promise<KeyState> {
   const keys = new Map<string, KeyAt>();
   let revision = 0;
-  let start = ZERO;
-  for (;;) {
-    const page = await client.range({ key: start, rangeEnd: ZERO, limit: PAGE, revision }, { timeoutMs: CALL_MS });
-    if (revision === 0) revision = page.header?.revision ?? 0;
-    for (const kv of page.kvs) keys.set(kv.key.toString("latin1"), { main: kv.modRevision, sub: 0, bytes: kv.value.length, crc: crc32c(kv.value) });
+  for await (const { answer } of rangePages(client, { start: ZERO, end: ZERO, revision: 0 })) {
+    if (revision === 0) revision = answer.header?.revision ?? 0;
+    for (const kv of answer.kvs) keys.set(kv.key.toString("latin1"), { main: kv.modRevision, sub: 0, bytes: kv.value.length, crc: crc32c(kv.value) });
     if (keys.size > KEYS_MAX) throw new TooManyKeys();
-    const last = page.kvs.at(-1);
-    if (!page.more || last === undefined) return { revision, keys };
-    start = Buffer.concat([last.key, ZERO]);
   }
+  return { revision, keys };
 }
 
 /** The value that a file holds for a revision; undefined where it holds none. */

@@ -1,18 +1,25 @@
 <!-- The store: prefixes as a tree, keys as a table, the chosen key in the inspector. -->
 <script lang="ts">
-  import { untrack } from "svelte";
+  import { onMount, untrack } from "svelte";
   import { putAction } from "../../actions.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import { keys, lab } from "../../state/app.ts";
   import { KeyTree } from "../../state/key-tree.svelte.ts";
+  import { Rereading } from "../../state/rereading.ts";
   import { text } from "../../text/index.ts";
   import KeyTable from "./KeyTable.svelte";
   import PrefixTree from "./PrefixTree.svelte";
 
   const t = text.keys;
   const tree = new KeyTree(lab, () => keys.asOf);
+  const levels = new Rereading(() => tree.refresh(), 0);
+
+  onMount(() => () => {
+    levels.stop();
+    keys.leave();
+  });
 
   // Read at first sight and after each snapshot; the tree counts anew when keys came or went.
   $effect(() => {
@@ -26,7 +33,7 @@
   });
   $effect(() => {
     void keys.changes;
-    if (lab.online || keys.then > 0) untrack(() => void tree.refresh());
+    if (lab.online || keys.then > 0) untrack(() => levels.now());
   });
 
   const filtering = $derived(keys.filter !== "");

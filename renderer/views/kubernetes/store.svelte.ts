@@ -3,6 +3,7 @@ import { commandsOf, isByHand, isHeartbeat, isHousekeeping, keptRequests } from 
 import type { ApiserverView, FollowedRequest, KubeRequest, ObjectSummary, ResourceCount } from "../../../core/lab/contract/kubernetes.ts";
 import { requestName } from "../../../core/lab/contract/kubernetes.ts";
 import { lab } from "../../state/app.ts";
+import { Rereading } from "../../state/rereading.ts";
 
 const PAGE = 300;
 const ROWS_MAX = 20_000;
@@ -67,24 +68,16 @@ class KubernetesStore {
   });
   readonly total = $derived(this.resources.reduce((sum, one) => sum + one.count, 0));
 
-  #refresh: ReturnType<typeof setTimeout> | undefined;
+  readonly #refresh = new Rereading(() => {
+    this.changes += 1;
+    return this.reload();
+  }, REFRESH_MS);
   #follow: ReturnType<typeof setTimeout> | undefined;
   #follows = false;
   #generation = 0;
   #paging = false;
 
   constructor() {
-    lab.on("keys", () => {
-      if (this.status === "idle" || this.#refresh !== undefined) return;
-      this.#refresh = setTimeout(
-        () => {
-          this.#refresh = undefined;
-          this.changes += 1;
-          void this.reload();
-        },
-        Math.max(REFRESH_MS, this.total / 10),
-      );
-    });
     lab.on("kubernetes", ({ apiservers, requests }) => {
       this.servers = inOrder(apiservers);
       if (requests.length === 0) return;
@@ -97,12 +90,13 @@ class KubernetesStore {
   /** Begins to look. Returns the way to end it. */
   look(): () => void {
     const stop = lab.look("kubernetes");
+    const stopHearing = lab.on("keys", () => this.#refresh.soon());
     void this.#readTrace();
     void this.reload();
     return () => {
       stop();
-      clearTimeout(this.#refresh);
-      this.#refresh = undefined;
+      stopHearing();
+      this.#refresh.stop();
     };
   }
 
@@ -158,10 +152,9 @@ class KubernetesStore {
     if (this.resource === "") return;
     this.#generation += 1;
     const generation = this.#generation;
-    const wanted = Math.max(PAGE, this.rows.length);
     const rows: ObjectSummary[] = [];
     let more = true;
-    while (more && rows.length < wanted) {
+    while (more && rows.length < Math.max(PAGE, this.rows.length)) {
       const page = await this.#page(rows.at(-1)?.key ?? "");
       if (generation !== this.#generation) return;
       rows.push(...page.objects);
@@ -177,10 +170,11 @@ class KubernetesStore {
   async loadMore(): Promise<void> {
     if (this.#paging || !this.more || this.rowStatus !== "ready" || this.rows.length >= ROWS_MAX) return;
     this.#paging = true;
-    const generation = this.#generation;
+    const { rows } = this;
     try {
-      const page = await this.#page(this.rows.at(-1)?.key ?? "");
-      if (generation !== this.#generation) return;
+      const page = await this.#page(rows.at(-1)?.key ?? "");
+      // what was read anew meanwhile may end at another key
+      if (this.rows.at(-1)?.key !== rows.at(-1)?.key) return;
       this.rows = [...this.rows, ...page.objects];
       this.more = page.more;
     } catch (error) {

@@ -1,0 +1,120 @@
+import { once } from "node:events";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { Client, connectPatiently } from "../../etcd/client/index.ts";
+import { type ClientService, serveClients } from "../../etcd/rpc/serve-clients.ts";
+import { MemoryServer } from "../../etcd/rpc/testing/memory-server.ts";
+import { EtcdError } from "../../ground/proto/errors.ts";
+import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import { Objects } from "../registry/objects.ts";
+import { liveKeys } from "../snapshots/key-state.ts";
+import { keyHistory } from "./key-history.ts";
+import { listKeys } from "./key-list.ts";
+import { rangeAt } from "./range-pages.ts";
+
+let server: MemoryServer;
+let service: ClientService;
+let client: Client;
+/** bytes of values in each answer to a range */
+let answers: number[];
+
+beforeEach(async () => {
+  server = await MemoryServer.open();
+  service = await serveClients(server, { listenUrls: ["http://127.0.0.1:0"] });
+  client = new Client(connectPatiently(service.addresses));
+  answers = [];
+  const range = client.range.bind(client);
+  vi.spyOn(client, "range").mockImplementation(async (...asked) => {
+    const answer = await range(...asked);
+    answers.push(answer.kvs.reduce((sum, kv) => sum + kv.value.length, 0));
+    return answer;
+  });
+});
+afterEach(async () => {
+  client.channel.close();
+  await service.close();
+  server.close();
+});
+
+const put = async (key: string, value: string): Promise<number> => (await client.put({ key: Buffer.from(key), value: Buffer.from(value) })).header!.revision;
+const ALL = { prefix: "", after: "", limit: 1000, revision: 0 };
+
+describe("long values behind short ones", () => {
+  const LONG = 40_000;
+  beforeEach(async () => {
+    await Promise.all(Array.from({ length: 300 }, (_, at) => put(`/registry/configmaps/a/${100 + at}`, "x".repeat(at < 60 ? 1 : LONG))));
+  });
+
+  it("come in small answers: for a list, a comparison and the objects of Kubernetes", async () => {
+    const { keys, count } = await listKeys(client, ALL);
+    expect([keys.length, count]).toEqual([300, 300]);
+    expect([0, 59, 60, 299].map((at) => keys[at]!.valueBytes)).toEqual([1, 1, LONG, -1]);
+    expect((await liveKeys(client)).keys.size).toBe(300);
+    const objects = new Objects(
+      () => client,
+      (call) => call,
+      () => "/registry",
+    );
+    const page = await objects.objects({ resource: "configmaps", namespace: "", after: "", limit: 290, revision: 0 });
+    expect([page.objects.length, page.count, page.more]).toEqual([290, 300, true]);
+    expect(Math.max(...answers)).toBeLessThan(50 * LONG);
+  });
+
+  it("are not read where their sizes are known or not wanted", async () => {
+    const last = btoa("/registry/configmaps/a/399");
+    const { keys } = await listKeys(client, ALL, (key) => (key === last ? undefined : 7));
+    expect(keys.slice(-2).map((one) => one.valueBytes)).toEqual([7, LONG]);
+    expect((await listKeys(client, { ...ALL, namesOnly: true })).keys).toHaveLength(300);
+    expect(answers).toEqual([0, LONG, 0]);
+  });
+});
+
+it("a member that has not come as far as a revision is asked again, with the leader's word", async () => {
+  const revision = await put("a", "one");
+  vi.mocked(client.range).mockRejectedValueOnce(new EtcdError("FutureRevision"));
+  expect((await rangeAt(client, { key: Buffer.from("a"), revision })).kvs).toHaveLength(1);
+  expect(vi.mocked(client.range).mock.calls.map(([request]) => request.serializable)).toEqual([true, false]);
+});
+
+describe("the history of a key", () => {
+  const key = Buffer.from("k");
+  const told = async (limit = 10, searchMs = 60_000) => {
+    const { revisions, ...rest } = await keyHistory(client, key, limit, searchMs);
+    return { values: revisions.map((step) => (step.deleted ? "deleted" : atob(step.value))), ...rest };
+  };
+  async function twoLives(): Promise<number[]> {
+    const revisions = [await put("k", "one"), await put("k", "two"), (await client.deleteRange({ key })).header!.revision];
+    await put("other", "");
+    return [...revisions, await put("k", "three"), await put("k", "four")];
+  }
+
+  it("has all its lives, also once it is gone, and none of a key that never was", async () => {
+    expect(await told()).toEqual({ values: [], compactRevision: 0 });
+    await twoLives();
+    expect(await told()).toEqual({ values: ["four", "three", "deleted", "two", "one"], compactRevision: 0 });
+    for (const limit of [1, 2, 4]) expect((await told(limit)).values).toEqual(["four", "three", "deleted", "two"].slice(0, limit));
+    await client.deleteRange({ key });
+    await put("other", "");
+    expect((await told(3)).values).toEqual(["deleted", "four", "three"]);
+  });
+
+  it("ends at a compaction, and keeps the value that outlived it", async () => {
+    const [one, , , , four] = await twoLives();
+    await client.compact({ revision: one! });
+    expect(await told()).toEqual({ values: ["four", "three", "deleted", "two"], compactRevision: one });
+    await client.compact({ revision: four! });
+    expect(await told()).toEqual({ values: ["four"], compactRevision: four });
+  });
+
+  it("has its present life where the store is too large to search, and says so", async () => {
+    await twoLives();
+    vi.spyOn(client, "watch").mockImplementation(({ signal } = {}) => {
+      const responses = async function* (): AsyncGenerator<pb.WatchResponse> {
+        yield pb.WatchResponse.create({ created: true });
+        if (!signal!.aborted) await once(signal!, "abort");
+        throw signal!.reason;
+      };
+      return { responses: responses(), write: () => Promise.resolve(), cancel: () => undefined } as unknown as ReturnType<Client["watch"]>;
+    });
+    expect(await told(10, 1)).toEqual({ values: ["four", "three"], compactRevision: 0, unsearched: true });
+  });
+});
