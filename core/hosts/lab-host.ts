@@ -302,10 +302,18 @@ export class LabHostMachine implements ShellHost {
     this.options.onChange();
   }
 
+  /** Ends all but its member. Kubernetes' programs give back their leases at the end, and would wait in vain for an etcd that is gone. */
+  async closeClients(graceMs: number): Promise<void> {
+    this.closing.abort();
+    await this.services.close(graceMs, "etcd.service");
+    await this.kubeadm?.close(graceMs, "etcd");
+    await this.apiservers.close(graceMs);
+  }
+
   /** @param graceMs how long each process may take to end; 0 kills at once */
   async close(graceMs: number): Promise<void> {
     this.closing.abort();
-    this.member.send({ type: "hurry" });
+    this.member.send({ type: "hurry", allEnd: true });
     await this.services.close(graceMs);
     await this.kubeadm?.close(graceMs);
     await this.endPrograms(graceMs);

@@ -271,8 +271,8 @@ describe("a lab", () => {
     lab.start();
     await lab.close();
     expect(members.map((member) => member.signals.includes("SIGTERM") || member.signals.includes("SIGKILL"))).toEqual([true, true, true]);
-    // none waits for its clients
-    for (const { heard } of members) expect(heard).toContainEqual({ type: "hurry" });
+    // none waits for its clients, nor for its peers
+    for (const { heard } of members) expect(heard).toContainEqual({ type: "hurry", allEnd: true });
   });
 });
 

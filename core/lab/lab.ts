@@ -373,6 +373,7 @@ export class Lab implements LabHost, CommandedLab {
     this.registry.close();
     this.follower.end();
     this.keys.close();
+    if (graceMs > 0) await Promise.all(this.hosts.map((host) => host.closeClients(graceMs)));
     await Promise.all(this.hosts.map((host) => host.close(graceMs)));
     this.servicesTimer?.cancel();
     this.steadyTimer?.cancel();

@@ -14,6 +14,14 @@ import { realKubectl, realKubectls } from "./real-kubectl.ts";
 const etcdProgram = process.env["OUR_ETCD"] ?? resolve("dist/bin/etcd");
 const WAIT = { timeout: 120_000, interval: 500 };
 
+function lives(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch {
+    return false;
+  }
+}
+
 describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
   "a lab with Kubernetes, by kubectl (apt-get install kubernetes-client; npm run build)",
   { timeout: 240_000 },
@@ -119,7 +127,16 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
     it("ends with the lab, and elsewhere its certificates and kubeconfigs name the new addresses", async () => {
       for (const host of lab.hosts) for (const row of host.processes()) if (/etcd|kube-apiserver/.test(row.command)) pids.add(row.pid);
       const before = lab.machine("m1").address;
-      await lab.close();
+      const journals = lab.hosts.map(({ name }) => join(folder, "lab", "journal", `${name}.jsonl`));
+      const handOvers = (): number => journals.flatMap((file) => readFileSync(file, "utf8").match(/leadership transfer starting/g) ?? []).length;
+      const [servers, handedOver] = [lab.hosts.map(({ name }) => apiserverOf(name)!.pid), handOvers()];
+      const closing = lab.close();
+      // nobody waits for who is gone: API servers end before the first member, and the leader looks for no heir
+      await expect.poll(() => [...pids].some((pid) => !servers.includes(pid) && !lives(pid)), { ...WAIT, interval: 10 }).toBe(true);
+      expect(servers.filter(lives)).toEqual([]);
+      await closing;
+      expect(handOvers()).toBe(handedOver);
+      expect(journals.some((file) => readFileSync(file, "utf8").includes("closing etcd server"))).toBe(true);
       for (const pid of pids) expect(() => process.kill(pid, 0)).toThrow("ESRCH");
       blocked = createServer();
       await new Promise<void>((done) => blocked!.listen(2379, before, done));

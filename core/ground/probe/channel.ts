@@ -15,8 +15,8 @@ export type LabWord =
   /** lets raft's clock go on by so many ticks; "timer": until its own timer fires (a leader's heartbeat, anybody else's election) */
   | { readonly type: "ticks"; readonly count: number | "timer" }
   | { readonly type: "watch"; readonly level: "off" | "on" }
-  /** when it is told to stop, it does not wait for its clients */
-  | { readonly type: "hurry" }
+  /** when it is told to stop, it does not wait for its clients. `allEnd`: nor for a peer to take over its leadership, since they stop too */
+  | { readonly type: "hurry"; readonly allEnd?: true }
   /** watchers and leases are to be told, once a second */
   | { readonly type: "watching"; readonly on: boolean };
 

@@ -269,17 +269,18 @@ export class ContainerRuntime {
     this.timers.add(timer);
   }
 
-  async close(graceMs: number): Promise<void> {
+  async close(graceMs: number, spared?: string): Promise<void> {
     this.closed = true;
     for (const timer of this.timers) timer.cancel();
     this.timers.clear();
-    await this.stopAll(graceMs);
+    await this.stopAll(graceMs, spared);
   }
 
-  async stopAll(graceMs: number): Promise<void> {
+  /** @param spared the name of containers that go on */
+  async stopAll(graceMs: number, spared?: string): Promise<void> {
     // first those that give back a lease, which they need their API server for
     await Promise.all(this.all.filter(({ spec }) => /^kube-(scheduler|controller-manager)$/.test(spec.name)).map((one) => this.stop(one, graceMs)));
-    await Promise.all(this.all.map((one) => this.stop(one, graceMs)));
+    await Promise.all(this.all.filter(({ spec }) => spec.name !== spared).map((one) => this.stop(one, graceMs)));
   }
 
   /** One more than the newest; where none is known, as after a reboot, than the newest log (kuberuntime's calcRestartCountByLogDir). */

@@ -104,8 +104,8 @@ export class KubeadmHost {
     await this.until(this.options.memberRuns);
   }
 
-  async close(graceMs: number): Promise<void> {
-    await this.runtime.close(graceMs);
+  async close(graceMs: number, spared?: string): Promise<void> {
+    await this.runtime.close(graceMs, spared);
   }
 
   /** The host goes down. @param graceMs 0: as when the power goes */

@@ -170,9 +170,9 @@ export class ServiceManager implements ServiceDesk {
     return [...this.units.values()].filter((unit) => this.folder.enabled(unit.name)).map((unit) => this.start(unit.name));
   }
 
-  /** Ends everything. @param graceMs how long each may take; 0 kills at once */
-  async close(graceMs: number): Promise<void> {
-    await Promise.all([...this.units.values()].map((unit) => unit.close(graceMs)));
+  /** Ends everything. @param graceMs how long each may take; 0 kills at once. @param spared a unit that goes on */
+  async close(graceMs: number, spared?: string): Promise<void> {
+    await Promise.all([...this.units.values()].filter(({ name }) => name !== spared).map((unit) => unit.close(graceMs)));
   }
 
   private make(name: string, source: UnitSource): HostUnit {

@@ -87,7 +87,14 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       });
     const { member, server, standing, handlePeer } = running;
     // not before the member listens to its lab: words wait for the first who does
-    const hurried = new Promise<void>((resolve) => channel?.onWord(({ type }) => type === "hurry" && resolve()));
+    let allEnd = false;
+    const hurried = new Promise<void>((resolve) =>
+      channel?.onWord((word) => {
+        if (word.type !== "hurry") return;
+        allEnd = word.allEnd === true;
+        resolve();
+      }),
+    );
     peerPort.serve(handlePeer);
     clients = await serveClients(server, {
       ...listening,
@@ -132,7 +139,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       end = await Promise.race([Promise.race([clients.drain(), hurried, patience]).then(() => undefined), standing.end]);
     }
     if (end?.kind === "failed") throw end.error;
-    await member.shutDown(end === undefined);
+    await member.shutDown(end === undefined && !allEnd);
     log.info("closed etcd server", {
       name: options.name,
       "data-dir": options.dataDir,
