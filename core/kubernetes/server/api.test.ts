@@ -294,3 +294,30 @@ describe("watches", () => {
     await expect.poll(async () => names((await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" })).items)).toEqual(["later"]);
   });
 });
+
+describe("services that are made at the same moment", () => {
+  const service = (name: string, port: object = {}) => ({ metadata: { name }, spec: { type: "NodePort", ports: [{ port: 80, ...port }] } });
+  beforeEach(() => {
+    // a write takes longer than a read
+    const put = store.put.bind(store);
+    store.put = async (...asked) => {
+      await new Promise((resolve) => setTimeout(resolve, 5));
+      return put(...asked);
+    };
+  });
+
+  it("get addresses and ports of their own", async () => {
+    const made = await Promise.all(Array.from({ length: 120 }, (_, at) => of("services").writes.create("default", service(`s${at}`), context)));
+    const specs = made.map(({ spec }) => spec as { clusterIP: string; ports: { nodePort: number }[] });
+    expect(new Set(specs.map((spec) => spec.clusterIP)).size).toBe(120);
+    expect(new Set(specs.map((spec) => spec.ports[0]!.nodePort)).size).toBe(120);
+  });
+
+  it("do not both get the port that they name, and one that fails keeps none", async () => {
+    const make = (name: string, nodePort: number) => of("services").writes.create("default", service(name, { nodePort }), context);
+    const [, second] = await Promise.all([make("a", 30001), refusal(make("b", 30001))]);
+    expect(second.message).toContain("provided port is already allocated");
+    expect((await refusal(make("a", 30002))).reason).toBe("AlreadyExists");
+    await make("c", 30002);
+  });
+});

@@ -37,6 +37,8 @@ export interface Admission {
   mutate(write: Write): Promise<void>;
   /** Of an object that keeps the rules of its kind. @throws ApiError */
   validate(write: Write): Promise<void>;
+  /** It is stored, or will not be. */
+  ended(write: Write): void;
 }
 
 export interface Surroundings {
@@ -94,6 +96,12 @@ export class Writes {
     this.track(undefined, object, context, "");
     beforeCreate(this.type, object);
     const write: Write = { operation: "CREATE", type: this.type, subresource: "", object, old: undefined, context };
+    return this.admitNew(write).finally(() => this.around.admission.ended(write));
+  }
+
+  private async admitNew(write: Write): Promise<KubeObject> {
+    const { object, context } = write;
+    const { metadata } = object;
     await this.around.admission.mutate(write);
     this.judge(object, this.around.kinds.validate(object, this.type.schema));
     this.advise(write);
@@ -145,23 +153,29 @@ export class Writes {
       if (current === undefined) throw notFound(this.type, name);
       const next = this.next(current, make, subresource, context);
       const write: Write = { operation: "UPDATE", type: this.type, subresource, object: next, old: current, context };
-      await this.around.admission.mutate(write);
-      this.judge(next, [
-        ...this.newlyWrong(next, current),
-        // these change a pod as nobody else may, and nothing else of it
-        ...(subresource === "binding" || subresource === "ephemeralcontainers" ? [] : this.around.kinds.validateUpdate(next, this.withDefaults(current))),
-      ]);
-      this.advise(write);
-      await this.around.admission.validate(write);
-      if (this.isGone(next) && !context.dryRun) {
-        const { resourceVersion } = (await this.store.delete(namespace, name, () => undefined, current)).metadata;
-        return { ...next, metadata: { ...next.metadata, ...(resourceVersion === undefined ? {} : { resourceVersion }) } };
-      }
-      if (sameButFields(next, current) && !this.store.isStale(current)) return current;
-      if (context.dryRun) return this.store.tried(next);
-      const written = await this.writeAt(namespace, name, current.metadata.resourceVersion, next, current);
+      const written = await this.admitChange(namespace, name, write, current).finally(() => this.around.admission.ended(write));
       if (written !== undefined) return written;
     }
+  }
+
+  /** @returns undefined where another writer was faster */
+  private async admitChange(namespace: string, name: string, write: Write, current: KubeObject): Promise<KubeObject | undefined> {
+    const { object: next, subresource, context } = write;
+    await this.around.admission.mutate(write);
+    this.judge(next, [
+      ...this.newlyWrong(next, current),
+      // these change a pod as nobody else may, and nothing else of it
+      ...(subresource === "binding" || subresource === "ephemeralcontainers" ? [] : this.around.kinds.validateUpdate(next, this.withDefaults(current))),
+    ]);
+    this.advise(write);
+    await this.around.admission.validate(write);
+    if (this.isGone(next) && !context.dryRun) {
+      const { resourceVersion } = (await this.store.delete(namespace, name, () => undefined, current)).metadata;
+      return { ...next, metadata: { ...next.metadata, ...(resourceVersion === undefined ? {} : { resourceVersion }) } };
+    }
+    if (sameButFields(next, current) && !this.store.isStale(current)) return current;
+    if (context.dryRun) return this.store.tried(next);
+    return this.writeAt(namespace, name, current.metadata.resourceVersion, next, current);
   }
 
   /** Controllers of this process would not listen. */

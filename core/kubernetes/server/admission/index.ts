@@ -95,6 +95,10 @@ export class StandardAdmission implements Admission {
     if (isNew && type.namespaced && !isEvent(type) && ways.plugins.has("ResourceQuota")) await chargeQuotas(write, ways);
   }
 
+  ended(write: Write): void {
+    this.addresses.ended(write);
+  }
+
   private async fillPod({ type, object: pod }: Write): Promise<void> {
     const { ways } = this;
     const plugins: Readonly<Record<string, () => unknown>> = {

@@ -43,6 +43,8 @@ function dropFormer(service: KubeObject, old: KubeObject): void {
 export class ServiceAddresses {
   /** addresses are given out one service after the other */
   private turn: Promise<unknown> = Promise.resolve();
+  /** have got theirs and are not stored yet */
+  private readonly underWay = new Set<Write>();
 
   constructor(private readonly ways: AddressWays) {}
 
@@ -55,12 +57,19 @@ export class ServiceAddresses {
     const needsAddress = old === undefined || textAt(old, "spec.type") === "ExternalName";
     if (!needsAddress && !isOnNodes(object)) return;
     const mine = this.turn.then(async () => {
-      const others = (await this.ways.list("", "services", "")).filter(({ metadata }) => metadata.uid !== object.metadata.uid);
+      // before the list: one that is stored while that is read may not be in it
+      const coming = [...this.underWay].map((one) => one.object);
+      const others = [...(await this.ways.list("", "services", "")), ...coming].filter(({ metadata }) => metadata.uid !== object.metadata.uid);
       if (needsAddress) this.giveAddress(write, others);
       if (isOnNodes(object)) this.givePorts(write, others);
+      if (!write.context.dryRun) this.underWay.add(write);
     });
     this.turn = mine.catch(() => undefined);
     await mine;
+  }
+
+  ended(write: Write): void {
+    this.underWay.delete(write);
   }
 
   private giveAddress(write: Write, others: readonly KubeObject[]): void {
