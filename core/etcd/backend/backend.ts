@@ -27,8 +27,9 @@ export interface BackendReader {
    * Pairs with start <= key < end in byte order.
    * @param end undefined: to the end of the bucket
    * @param limit 0: no limit
+   * @param bytesMax the pair with which the values reach it is the last
    */
-  range(bucket: BucketName, start: Buffer, end: Buffer | undefined, limit: number): KeyValuePair[];
+  range(bucket: BucketName, start: Buffer, end: Buffer | undefined, limit: number, bytesMax?: number): KeyValuePair[];
   /** Walks a whole bucket in byte order without holding it in memory. */
   entries(bucket: BucketName): IterableIterator<KeyValuePair>;
 }

@@ -8,6 +8,9 @@ import { nextTurn } from "./turns.ts";
 
 const PAIRS_PER_TRANSACTION = 10000;
 const PAIRS_PER_TURN = 1000;
+/** A transaction holds its values until it is committed, and a thousand of them may be a gigabyte. */
+const BYTES_PER_TRANSACTION = 64 * 1024 * 1024;
+const BYTES_PER_TURN = 4 * 1024 * 1024;
 
 /**
  * Writes the state that `source` sees to a new file at `path`, in order, pages 90 % full.
@@ -30,21 +33,25 @@ export async function copyCompactly(disk: Disk, source: Transaction, path: strin
 async function copyBuckets(source: Transaction, target: Database): Promise<void> {
   let transaction = target.beginWrite();
   try {
-    let inTransaction = 0;
+    let [inTransaction, bytesHeld, bytesOfTurn] = [0, 0, 0];
     for (const { key: name, isBucket } of source.root.entries()) {
       if (!isBucket) throw misplaced(source, "a key with a value lies beside the buckets");
       const from = source.bucket(name) as Bucket;
       let to = openForAppending(transaction, name);
       for (const { key, value, isBucket: nested } of from.entries()) {
         if (nested) throw misplaced(source, "a bucket lies inside a bucket");
-        if (inTransaction === PAIRS_PER_TRANSACTION) {
+        if (inTransaction === PAIRS_PER_TRANSACTION || bytesHeld >= BYTES_PER_TRANSACTION) {
           await transaction.commit();
           transaction = target.beginWrite();
           to = openForAppending(transaction, name);
-          inTransaction = 0;
+          inTransaction = bytesHeld = 0;
         }
         to.put(key, value);
-        if (++inTransaction % PAIRS_PER_TURN === 0) await nextTurn();
+        bytesHeld += value.length;
+        bytesOfTurn += value.length;
+        if (++inTransaction % PAIRS_PER_TURN !== 0 && bytesOfTurn < BYTES_PER_TURN) continue;
+        bytesOfTurn = 0;
+        await nextTurn();
       }
     }
     await transaction.commit();

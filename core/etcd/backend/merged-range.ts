@@ -15,6 +15,7 @@ export function mergedRange(
   start: Buffer,
   end: Buffer | undefined,
   limit: number,
+  bytesMax = Infinity,
 ): KeyValuePair[] {
   const result: KeyValuePair[] = [];
   if (end !== undefined && compareKeys(start, end) >= 0) return result;
@@ -23,7 +24,12 @@ export function mergedRange(
   const cursor = stored?.cursor();
   let more = cursor !== undefined && (start.length === 0 ? cursor.first() : cursor.seek(start));
   let next = overlay.next();
-  while (result.length < most) {
+  let bytes = 0;
+  const add = (key: Buffer, value: Buffer): void => {
+    result.push({ key, value });
+    bytes += value.length;
+  };
+  while (result.length < most && bytes < bytesMax) {
     let key: Buffer | undefined;
     if (more && cursor !== undefined) {
       key = cursor.key;
@@ -35,12 +41,12 @@ export function mergedRange(
     if (key === undefined && next.done === true) break;
     const order = key === undefined ? 1 : next.done === true ? -1 : compareKeys(key, next.value.key);
     if (order < 0 && cursor !== undefined) {
-      if (!cursor.isBucket) result.push({ key: key as Buffer, value: cursor.value });
+      if (!cursor.isBucket) add(key as Buffer, cursor.value);
       more = cursor.next();
       continue;
     }
     const write = next.value as BufferedWrite;
-    if (write.value !== undefined) result.push({ key: write.key, value: write.value });
+    if (write.value !== undefined) add(write.key, write.value);
     next = overlay.next();
     if (order === 0 && cursor !== undefined) more = cursor.next();
   }

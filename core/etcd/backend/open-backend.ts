@@ -106,10 +106,10 @@ class BatchingBackend implements Backend {
     return write === undefined ? this.stored(bucket)?.get(key) : write.value;
   }
 
-  range(bucket: BucketName, start: Buffer, end: Buffer | undefined, limit: number): KeyValuePair[] {
+  range(bucket: BucketName, start: Buffer, end: Buffer | undefined, limit: number, bytesMax?: number): KeyValuePair[] {
     const buffers = [this.active.bucket(bucket)];
     if (this.inFlight !== undefined) buffers.push(this.inFlight.bucket(bucket));
-    return mergedRange(this.stored(bucket), buffers, start, end, limit);
+    return mergedRange(this.stored(bucket), buffers, start, end, limit, bytesMax);
   }
 
   /** Reads ahead a little at a time, so what is put behind the place where it stands is seen, and nothing is held. */

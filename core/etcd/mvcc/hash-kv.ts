@@ -16,6 +16,7 @@ export interface HashRange {
 }
 
 const RECORDS_PER_TURN = 1000;
+const BYTES_PER_TURN = 4 * 1024 * 1024;
 
 export async function hashRecords(backend: Backend, clock: Clock, range: HashRange): Promise<number> {
   let hash = crc32c(Buffer.from("key"));
@@ -23,9 +24,13 @@ export async function hashRecords(backend: Backend, clock: Clock, range: HashRan
   if (range.revision < 0) return hash;
   const end = encodeRevision(range.revision + 1, 0);
   for (let start = encodeRevision(0, 0); ;) {
-    const records = backend.range("key", start, end, RECORDS_PER_TURN);
-    for (const { key, value } of records) if (counts(key, range)) hash = crc32c(value, crc32c(key, hash));
-    if (records.length < RECORDS_PER_TURN) return hash;
+    const records = backend.range("key", start, end, RECORDS_PER_TURN, BYTES_PER_TURN);
+    let bytes = 0;
+    for (const { key, value } of records) {
+      bytes += value.length;
+      if (counts(key, range)) hash = crc32c(value, crc32c(key, hash));
+    }
+    if (records.length < RECORDS_PER_TURN && bytes < BYTES_PER_TURN) return hash;
     const last = records[records.length - 1]!.key;
     start = encodeRevision(mainOf(last), subOf(last) + 1);
     await new Promise<void>((resolve) => clock.after(0, resolve));

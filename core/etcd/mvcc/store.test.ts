@@ -267,3 +267,23 @@ describe("a restart after a compaction", () => {
     expect(show(again.range(bytes("a"), none, everything))).toEqual(["a=4 c2 m5 v4"]);
   });
 });
+
+describe("long values", () => {
+  const LONG = 1_200_000;
+
+  it("are hashed and told to a watcher that catches up a few at a time, and none is left out", async () => {
+    const backend = new MemoryBackend();
+    const store = await newStore(backend);
+    for (let at = 0; at < 11; at++) put(store, `k${at}`, String(at).padEnd(at === 5 ? 1 : LONG));
+    const all = backend.range("key", none, undefined, 0);
+    const reads = vi.spyOn(backend, "range");
+    expect((await store.hashKv(0)).hash).toBe(all.reduce((hash, { key, value }) => crc32c(value, crc32c(key, hash)), crc32c(bytes("key"))));
+    const stream = store.watchStream();
+    stream.watch(0, { key: bytes("k"), rangeEnd: bytes("l"), startRevision: 1, noPut: false, noDelete: false });
+    const told: number[] = [];
+    while (told.length < 11) told.push(...(await stream.next())!.events.map(({ kv }) => kv!.modRevision));
+    stream.close();
+    expect(told).toEqual([2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
+    expect(Math.max(...reads.mock.results.map(({ value }) => (value as unknown[]).length))).toBeLessThanOrEqual(5);
+  });
+});

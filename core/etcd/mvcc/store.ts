@@ -82,7 +82,7 @@ export class MvccStore implements Store {
       {
         revision: () => this.current,
         compactRevision: () => this.compacted,
-        records: (from, sub, to, limit) => this.records(from, sub, to, limit),
+        records: (from, sub, to, limit, bytesMax) => this.records(from, sub, to, limit, bytesMax),
       },
       options.clock,
       this.meters,
@@ -264,8 +264,8 @@ export class MvccStore implements Store {
     }
   }
 
-  private records(from: number, sub: number, to: number, limit: number): KeyValuePair[] {
-    return this.keyspace.backend.range("key", encodeRevision(from, sub), encodeRevision(to, 0), limit);
+  private records(from: number, sub: number, to: number, limit: number, bytesMax?: number): KeyValuePair[] {
+    return this.keyspace.backend.range("key", encodeRevision(from, sub), encodeRevision(to, 0), limit, bytesMax);
   }
 
   private newCompactor(): Compactor {

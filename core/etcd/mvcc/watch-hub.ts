@@ -18,8 +18,8 @@ import { WatcherGroup } from "./watcher-group.ts";
 export interface History {
   revision(): number;
   compactRevision(): number;
-  /** Records with main >= `from` and < `to` in order, at most `limit` (0: all). */
-  records(from: number, sub: number, to: number, limit: number): KeyValuePair[];
+  /** Records with main >= `from` and < `to` in order, at most `limit` (0: all), and none after they have reached `bytesMax`. */
+  records(from: number, sub: number, to: number, limit: number, bytesMax?: number): KeyValuePair[];
 }
 
 const CATCH_UP_WATCHERS_MAX = 512;
@@ -213,12 +213,12 @@ export class WatchHub {
     let bytes = 0;
     let [main, sub] = [from, 0];
     while (records.length < CATCH_UP_RECORDS_MAX && bytes < CATCH_UP_BYTES_MAX) {
-      const more = this.history.records(main, sub, current + 1, RECORDS_PER_READ);
+      const more = this.history.records(main, sub, current + 1, RECORDS_PER_READ, CATCH_UP_BYTES_MAX);
       for (const pair of more) {
         records.push(pair);
         bytes += pair.value.length;
       }
-      if (more.length < RECORDS_PER_READ) return { records, upTo: current };
+      if (more.length < RECORDS_PER_READ && bytes < CATCH_UP_BYTES_MAX) return { records, upTo: current };
       const { key } = more[more.length - 1]!;
       main = mainOf(key);
       sub = subOf(key) + 1;

@@ -14,25 +14,33 @@ export interface KeyRecord {
   readonly value: Buffer;
 }
 
-/** Entries read before others get a turn. */
-export const ENTRIES_PER_TURN = 1000;
+/** Read before others get a turn. */
+const ENTRIES_PER_TURN = 1000;
+const BYTES_PER_TURN = 4 * 1024 * 1024;
 
-export function turn(): Promise<void> {
-  return new Promise((resolve) => setImmediate(resolve));
+/** The entries of a bucket, as many at a time as are no burden. */
+export async function* inTurns<T extends { readonly value: Buffer }>(entries: Iterable<T>): AsyncGenerator<T[]> {
+  let batch: T[] = [];
+  let bytes = 0;
+  for (const entry of entries) {
+    batch.push(entry);
+    bytes += entry.value.length;
+    if (batch.length < ENTRIES_PER_TURN && bytes < BYTES_PER_TURN) continue;
+    yield batch;
+    [batch, bytes] = [[], 0];
+    await new Promise((resolve) => setImmediate(resolve));
+  }
+  yield batch;
 }
 
 /** @throws UnreadableRecord what a sound page holds is no revision, or no key and value */
 export async function* keyRecords(transaction: Transaction): AsyncGenerator<KeyRecord[]> {
-  let batch: KeyRecord[] = [];
-  for (const { key, value } of transaction.bucket(Buffer.from("key"))?.entries() ?? []) {
-    const kv = read(key, value);
-    batch.push({ main: mainOf(key), sub: subOf(key), tombstone: isTombstone(key), key: kv.key.toString("latin1"), value: kv.value });
-    if (batch.length < ENTRIES_PER_TURN) continue;
-    yield batch;
-    batch = [];
-    await turn();
+  for await (const batch of inTurns(transaction.bucket(Buffer.from("key"))?.entries() ?? [])) {
+    yield batch.map(({ key, value }) => {
+      const kv = read(key, value);
+      return { main: mainOf(key), sub: subOf(key), tombstone: isTombstone(key), key: kv.key.toString("latin1"), value: kv.value };
+    });
   }
-  yield batch;
 }
 
 function read(key: Buffer, value: Buffer): KeyValue {

@@ -16,7 +16,7 @@ import type { Damage } from "../contract/damage.ts";
 import type { SnapshotReport, SnapshotView } from "../contract/snapshots.ts";
 import { damageOf } from "../library/damage.ts";
 import { NeverStill } from "../disk/stable-read.ts";
-import { ENTRIES_PER_TURN, keyRecords, turn } from "./key-records.ts";
+import { inTurns, keyRecords } from "./key-records.ts";
 
 export type SnapshotReading = Pick<SnapshotView, "digest" | "report" | "damage">;
 
@@ -146,12 +146,10 @@ async function readReport(real: string): Promise<SnapshotReport> {
 
 async function report(transaction: Transaction): Promise<SnapshotReport> {
   let hash = 0;
-  let entries = 0;
   for (const { key: name } of transaction.root.entries()) {
     hash = crc32c(name, hash);
-    for (const { key, value } of transaction.bucket(name)?.entries() ?? []) {
-      hash = crc32c(value, crc32c(key, hash));
-      if (++entries % ENTRIES_PER_TURN === 0) await turn();
+    for await (const batch of inTurns(transaction.bucket(name)?.entries() ?? [])) {
+      for (const { key, value } of batch) hash = crc32c(value, crc32c(key, hash));
     }
   }
   let revision = 0;

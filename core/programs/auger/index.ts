@@ -45,6 +45,8 @@ function written(value: Buffer, format: string): string {
   return format === "json" ? `${JSON.stringify(object)}\n` : stringify(object, { lineWidth: 0 });
 }
 
+const UNREAD = Buffer.alloc(0);
+
 async function extract(io: ProgramIo, file: string, key: string | undefined, format: string): Promise<void> {
   const database = await whenUnlocked(io, () => Database.open(nodeDisk, io.path(file), { readOnly: true, shared: true }));
   const transaction = database.beginRead();
@@ -52,8 +54,9 @@ async function extract(io: ProgramIo, file: string, key: string | undefined, for
     const last = new Map<string, Buffer | undefined>();
     for (const { key: revision, value } of transaction.bucket(Buffer.from("key"))?.entries() ?? []) {
       const pair = KeyValue.decode(value);
-      // a revision that ends in t is a deletion
-      last.set(pair.key.toString(), revision.length > 17 ? undefined : pair.value);
+      const name = pair.key.toString();
+      // a revision that ends in t is a deletion; a value that is kept holds its whole page
+      last.set(name, revision.length > 17 ? undefined : name === key ? pair.value : UNREAD);
     }
     if (key === undefined) {
       for (const [name, value] of [...last].sort(([a], [b]) => (a < b ? -1 : 1))) if (value !== undefined) io.stdout.write(`${name}\n`);

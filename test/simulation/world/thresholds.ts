@@ -5,19 +5,19 @@
 
 /** By file under core/etcd: small values that the code has to be right with. */
 export const thresholds: Readonly<Record<string, Readonly<Record<string, readonly number[]>>>> = {
-  "backend/defragment.ts": { PAIRS_PER_TRANSACTION: [7, 40], PAIRS_PER_TURN: [1, 5] },
+  "backend/defragment.ts": { PAIRS_PER_TRANSACTION: [7, 40], PAIRS_PER_TURN: [1, 5], BYTES_PER_TRANSACTION: [2000], BYTES_PER_TURN: [300] },
   "backend/hot-copy.ts": { CHUNK_BYTES: [8192] },
   "backend/open-backend.ts": { TURN_MS: [0], WRITES_PER_LOOK: [1, 5], BYTES_PER_TURN: [1, 1000], ENTRIES_AHEAD: [1, 2] },
   "bbolt/database.ts": { DEFAULT_CACHE_BYTES: [1, 16_384], SMALL_COMMIT_PAGES: [0], WRITE_GROUP: [1] },
   "bbolt/reachability.ts": { READ_BYTES: [8192], SPOT_BYTES: [0] },
   "bbolt/transaction.ts": { NODES_PER_TURN: [1] },
   "lease/lessor.ts": { EXPIRED_PER_TURN_MAX: [1] },
-  "mvcc/hash-kv.ts": { RECORDS_PER_TURN: [3, 20] },
+  "mvcc/hash-kv.ts": { RECORDS_PER_TURN: [3, 20], BYTES_PER_TURN: [200, 1000] },
   "mvcc/keys/recent-lives.ts": { LIVES_KEPT: [1, 8] },
   "mvcc/record-slab.ts": { OWN_BUFFER_BYTES: [0] },
   "mvcc/revision.ts": { SUBS: [1] },
   "mvcc/store.ts": { VALUE_CACHE_BYTES: [0, 1500] },
-  "mvcc/watch-hub.ts": { CATCH_UP_WATCHERS_MAX: [1], CATCH_UP_RECORDS_MAX: [1, 5], RECORDS_PER_READ: [1, 3] },
+  "mvcc/watch-hub.ts": { CATCH_UP_WATCHERS_MAX: [1], CATCH_UP_RECORDS_MAX: [1, 5], CATCH_UP_BYTES_MAX: [1, 150], RECORDS_PER_READ: [1, 3] },
   "mvcc/watch-stream.ts": { QUEUE_NOTICES_MAX: [1, 3], JOINED_BYTES_MAX: [0, 20] },
   "peer/peer-context.ts": { STREAM_QUEUE_MAX: [3, 8], PIPELINE_QUEUE_MAX: [2] },
   "peer/receive-queue.ts": { QUEUE_MAX: [3, 8] },

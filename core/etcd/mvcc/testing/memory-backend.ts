@@ -18,8 +18,8 @@ export class MemoryBackend implements Backend {
     return this.buckets.bucket(bucket).get(key)?.value;
   }
 
-  range(bucket: BucketName, start: Buffer, end: Buffer | undefined, limit: number): KeyValuePair[] {
-    return mergedRange(undefined, [this.buckets.bucket(bucket)], start, end, limit);
+  range(bucket: BucketName, start: Buffer, end: Buffer | undefined, limit: number, bytesMax?: number): KeyValuePair[] {
+    return mergedRange(undefined, [this.buckets.bucket(bucket)], start, end, limit, bytesMax);
   }
 
   entries(bucket: BucketName): IterableIterator<KeyValuePair> {
