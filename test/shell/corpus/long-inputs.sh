@@ -56,3 +56,9 @@ awk '{ s = $0; while (match(s, /"key":"[^"]*"/)) { last = substr(s, RSTART, RLEN
 for line in 'ab abc' 'x😀abc abc and much more behind it' 'xabc ab abcd 😀😀 abc and much more behind it'; do
   echo "$line" | grep -oE '\<(a|ab|abc)'; echo "$line" | grep -owE 'a|ab|abc'; echo "$line" | sed -E 's/^(a|ab)|😀(a|ab|abc)|(😀|😀😀)/[&]/g'
 done
+### diff tells bytes apart that are no text
+printf '\0\200' > a; printf '\0\201' > b; diff a b; echo $?; diff -q a b; diff -s a a; diff a - < b; diff -y a b; echo $?
+printf 'caf\351\n' > a; printf 'caf\350\n' > b; diff a b | od -c; diff -q a b; printf '\0' > c; head -c 200000 /dev/zero > d; cp d e; diff -s d e; echo >> e; diff d e; diff c a
+### diff of long lists of which thousands of lines are gone
+seq 20000 > a; awk 'NR % 3 != 0 { print } NR % 5000 == 0 { print "new" NR }' a > b; diff a b | cksum; diff a b | grep -c '^<'; diff -u -L a -L b b a | cksum
+seq 30001 40000 > c; diff a c | sed -n '1p;$p'

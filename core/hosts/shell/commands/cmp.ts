@@ -47,6 +47,23 @@ class Side {
   }
 }
 
+/** Reads both no further than it takes. @throws Refusal */
+export async function sameBytes(call: Tool, first: string, second: string): Promise<boolean> {
+  const [one, other] = [new Side(call, first, 0), new Side(call, second, 0)];
+  try {
+    for (;;) {
+      await one.fill();
+      await other.fill();
+      const count = Math.min(one.data.length, other.data.length);
+      if (count === 0) return one.data.length === other.data.length;
+      if (!one.take(count).equals(other.take(count))) return false;
+      await call.io.stdout.drained?.();
+    }
+  } finally {
+    await Promise.all([one.close(), other.close()]);
+  }
+}
+
 function bytesText(call: Tool, x: number, y: number): string {
   const [left, right] = [x, y].map((byte) => byte.toString(8).padStart(3));
   return call.has("b") ? `${left} ${call.has("l") ? shown(x).padEnd(4) : shown(x)} ${right} ${shown(y)}` : `${left} ${right}`;

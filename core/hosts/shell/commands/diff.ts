@@ -3,8 +3,10 @@ import { posix } from "node:path";
 import { shownName } from "../../../ground/platform/node/file-names.ts";
 import { diffArrays } from "diff";
 import { fileError } from "../../../ground/platform/system-words.ts";
+import { bytesOf, textOf } from "../../../programs/text/bytes.ts";
 import { ExpressionError } from "../../../programs/text/expression-error.ts";
 import { translate } from "../../../programs/text/regular-expressions.ts";
+import { sameBytes } from "./cmp.ts";
 import type { Commands } from "./command.ts";
 import { patternOf } from "./find/file.ts";
 import { isFolder, statOf } from "./own-path.ts";
@@ -17,8 +19,11 @@ const SPEC =
   "Z,ignore-trailing-space B,ignore-blank-lines I,ignore-matching-lines: a,text L,label: x,exclude: strip-trailing-cr color:: normal d,minimal " +
   "speed-large-files y,side-by-side W,width: left-column suppress-common-lines t,expand-tabs";
 const WIDTH = 130;
-/** Files with more lines that differ are told as one block. */
+/** Files in which more lines have moved are told as one block. */
 const MOST_EDITS = 5000;
+const LONG_LINES = 500;
+/** So much of a file tells whether it is text. */
+const LOOK_BYTES = 4096;
 
 /** Lines [from, to) of the one stand where those of the other do. */
 export interface Change {
@@ -26,22 +31,28 @@ export interface Change {
   readonly b: readonly [from: number, to: number];
 }
 
-/** What to take out and put in. */
+/** The places of those lines that are searched for in the other file. Of long ones only those that it has: the search costs by the lines that differ. */
+function candidates(lines: readonly string[], other: readonly string[]): number[] {
+  const known = lines.length + other.length > LONG_LINES ? new Set(other) : undefined;
+  return [...lines.keys()].filter((at) => known?.has(lines[at]!) ?? true);
+}
+
+/** What to take out and put in: all that lies between the lines that stay. */
 function changes(a: readonly string[], b: readonly string[]): Change[] {
-  const parts = diffArrays([...a], [...b], { maxEditLength: MOST_EDITS });
-  if (parts === undefined) return [{ a: [0, a.length], b: [0, b.length] }];
+  const [inA, inB] = [candidates(a, b), candidates(b, a)];
+  const parts = diffArrays(inA, inB, { comparator: (one, other) => a[one] === b[other], maxEditLength: MOST_EDITS }) ?? [];
   const found: Change[] = [];
-  let [atA, atB] = [0, 0];
+  let [atA, atB, fromA, fromB] = [0, 0, 0, 0];
+  const stays = (lineA: number, lineB: number): void => {
+    if (lineA > fromA || lineB > fromB) found.push({ a: [fromA, lineA], b: [fromB, lineB] });
+    [fromA, fromB] = [lineA + 1, lineB + 1];
+  };
   for (const { count, added, removed } of parts) {
-    const change: Change = { a: [atA, added ? atA : atA + count], b: [atB, removed ? atB : atB + count] };
-    if (added || removed) {
-      const last = found.at(-1);
-      // lines that go and lines that come in their place are one change
-      if (last !== undefined && last.a[1] === atA && last.b[1] === atB) found[found.length - 1] = { a: [last.a[0], change.a[1]], b: [last.b[0], change.b[1]] };
-      else found.push(change);
-    }
-    [atA, atB] = [change.a[1], change.b[1]];
+    if (!added && !removed) for (let step = 0; step < count; step++) stays(inA[atA + step]!, inB[atB + step]!);
+    if (!added) atA += count;
+    if (!removed) atB += count;
   }
+  stays(a.length, b.length);
   return found;
 }
 
@@ -53,8 +64,8 @@ interface Text {
   readonly open: boolean;
 }
 
-function textOf(text: string): Text {
-  const lines = text.split("\n");
+function linesOf(bytes: Buffer): Text {
+  const lines = textOf(bytes).split("\n");
   const open = lines.at(-1) !== "";
   if (!open) lines.pop();
   return { lines, open };
@@ -181,12 +192,12 @@ class Comparison {
     return this.files(isFolderA ? posix.join(a, posix.basename(b)) : a, isFolderB ? posix.join(b, posix.basename(a)) : b);
   }
 
-  private async read(name: string): Promise<string | undefined> {
+  private async read(name: string, most?: number): Promise<Buffer | undefined> {
     try {
-      return (await this.call.bytes(name)).toString();
+      return await this.call.bytes(name, most);
     } catch (error) {
       const why = fileError(error);
-      if (this.call.has("N") && why === "No such file or directory") return "";
+      if (this.call.has("N") && why === "No such file or directory") return Buffer.alloc(0);
       this.call.fail(`${name}: ${why}`);
       return undefined;
     }
@@ -194,26 +205,40 @@ class Comparison {
 
   private async files(nameA: string, nameB: string, head = ""): Promise<number> {
     const { call } = this;
-    const { io } = call;
-    const [textA, textB] = [await this.read(nameA), await this.read(nameB)];
-    if (textA === undefined || textB === undefined) return 2;
-    const [a, b] = [textOf(textA), textOf(textB)];
-    const all = textA === textB ? [] : changes(this.keys(a), this.keys(b)).filter((change) => this.counts(a, b, change));
-    const binary = !call.has("a") && (textA.includes("\0") || textB.includes("\0"));
-    const inColumns = call.has("y") && !binary && !call.has("q");
-    if (inColumns) io.stdout.write(head + sideBySide(call, a, b, all));
-    if (all.length === 0) {
-      if (call.has("s")) io.stdout.write(`Files ${nameA} and ${nameB} are identical\n`);
-      return 0;
+    const read = async (most?: number): Promise<readonly Buffer[] | undefined> => {
+      const both = [await this.read(nameA, most), await this.read(nameB, most)];
+      return both.every((one) => one !== undefined) ? both : undefined;
+    };
+    const isBinary = (both: readonly Buffer[]): boolean => !call.has("a") && both.some((one) => one.includes(0));
+    // snapshots may be larger than memory; a pipe can be read only once
+    if ([nameA, nameB].every((name) => name !== "-" && !name.startsWith("/dev/") && statOf(call.io, name)?.isFile() === true)) {
+      const beginnings = await read(LOOK_BYTES);
+      if (beginnings === undefined) return 2;
+      if (isBinary(beginnings)) return this.verdict(nameA, nameB, await sameBytes(call, nameA, nameB));
     }
-    if (inColumns) return 1;
-    const [labelA, labelB] = call.values("L");
-    if (binary || call.has("q")) io.stdout.write(`${binary && !call.has("q") ? "Binary files" : "Files"} ${nameA} and ${nameB} differ\n`);
-    else if (this.context === undefined) io.stdout.write(head + normal(a, b, all));
-    else if (call.has("c") || call.has("C"))
-      io.stdout.write(`${head}*** ${labelA ?? this.title(nameA)}\n--- ${labelB ?? this.title(nameB)}\n${inContext(a, b, all, this.context)}`);
-    else io.stdout.write(`${head}--- ${labelA ?? this.title(nameA)}\n+++ ${labelB ?? this.title(nameB)}\n${unified(a, b, all, this.context)}`);
+    const both = await read();
+    if (both === undefined) return 2;
+    const same = both[0]!.equals(both[1]!);
+    if (isBinary(both)) return this.verdict(nameA, nameB, same);
+    const [a, b] = [linesOf(both[0]!), linesOf(both[1]!)];
+    const all = same ? [] : changes(this.keys(a), this.keys(b)).filter((change) => this.counts(a, b, change));
+    const write = (text: string): void => void call.io.stdout.write(bytesOf(head + text));
+    if (call.has("y") && !call.has("q")) write(sideBySide(call, a, b, all));
+    if (all.length === 0 || call.has("q")) return this.verdict(nameA, nameB, all.length === 0);
+    if (call.has("y")) return 1;
+    const [labelA = this.title(nameA), labelB = this.title(nameB)] = call.values("L");
+    if (this.context === undefined) write(normal(a, b, all));
+    else if (call.has("c") || call.has("C")) write(`*** ${labelA}\n--- ${labelB}\n${inContext(a, b, all, this.context)}`);
+    else write(`--- ${labelA}\n+++ ${labelB}\n${unified(a, b, all, this.context)}`);
     return 1;
+  }
+
+  /** Where no lines are shown. */
+  private verdict(nameA: string, nameB: string, same: boolean): number {
+    const { call } = this;
+    if (!same) call.io.stdout.write(`${call.has("q") ? "Files" : "Binary files"} ${nameA} and ${nameB} differ\n`);
+    else if (call.has("s")) call.io.stdout.write(`Files ${nameA} and ${nameB} are identical\n`);
+    return same ? 0 : 1;
   }
 
   private title(name: string): string {
