@@ -143,7 +143,7 @@
       <dt>{t.created}</dt><dd>{t.at(found.createRevision)}</dd>
       <dt>{t.modified}</dt><dd>{t.at(found.modRevision)}</dd>
       <dt>{t.version}</dt><dd>{count(found.version)}</dd>
-      <dt>{t.size}</dt><dd>{found.valueBytes < 0 ? t.unread : text.log.sizeOf(found.valueBytes)}</dd>
+      <dt>{t.size}</dt><dd>{found.valueBytes < 0 ? t.sizeUnread : text.log.sizeOf(found.valueBytes)}</dd>
       <dt>{t.lease}</dt><dd class="mono">{found.lease === "0" || found.lease === "" ? text.cluster.none : found.lease}</dd>
     </dl>
   {/if}

@@ -132,7 +132,7 @@ export const frameText = {
     leaveValues: "Values in the store: of each key its name and its life stay, and what a terminal printed unless that is left out too",
     leaveKeys: "Names of keys: each becomes a number (the store, watchers, terminals and typed lines are left out too)",
     privacy:
-      "In the file: members and their addresses, messages, log entries, the timeline, watchers, leases, names of snapshot files, what the store held with its values, and what the terminals showed. Not in it: the folder of the lab, values longer than 16 KiB, Kubernetes' requests, files on disks.",
+      "In the file: members and their addresses, messages, log entries, the timeline, watchers, leases, names of snapshot files, what the store held with its values, and what the terminals showed. Not in it: the folder of the lab, values longer than 16 KiB (of a large store also shorter ones), Kubernetes' requests, files on disks.",
     saveGo: "Save",
     saved: (name: string) => `Saved as ${name}.`,
     saving: (done: number, all: number) => `Part ${done + 1} of ${all}.`,

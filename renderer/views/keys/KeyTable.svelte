@@ -48,7 +48,7 @@
     <VirtualList items={keys.shown} keyOf={(row) => row.key} label={t.table} {selected} testid="key-list" onchoose={(row) => (screen.selection = { kind: "key", key: row.key })} onnearend={() => void keys.loadMore()}>
       {#snippet row(item)}
         <span class="key mono" title={item.name}>{#if common !== "" && item.name.startsWith(common)}<span class="common cut">{common}</span><span class="cut">{item.name.slice(common.length)}</span>{:else}<span class="cut">{item.name}</span>{/if}</span>
-        <span class="n muted">{item.valueBytes < 0 ? t.unread : size(item.valueBytes)}</span>
+        <span class="n muted">{item.valueBytes < 0 ? t.sizeUnread : size(item.valueBytes)}</span>
         <span class="n version muted">{count(item.version)}</span>
         <span class="n revision muted">{count(item.modRevision)}</span>
         <span class="lease mono faint cut" title={item.lease}>{item.lease === "0" || item.lease === "" ? "" : item.lease.slice(-4)}</span>
