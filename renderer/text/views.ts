@@ -242,7 +242,7 @@ export const viewsText = {
     diff: (revision: number, before: number | null) => (before === null ? `first value, at ${count(revision)}` : `${count(before)} to ${count(revision)}`),
     oldestKept: (revision: number) => `at ${count(revision)}; what stood before is not shown`,
     loadingHistory: "Reading its history.",
-    unsearched: "The store has too many revisions to search for earlier lives of this key. After a compaction it has fewer.",
+    unsearched: "Whether this key was there before could not be found out in time: the store has many revisions, or a member is slow.",
     compacted: (revision: number) => `Older revisions were compacted away at ${count(revision)}.`,
     truncated: (shown: number, all: number) => `The first ${count(shown)} of ${count(all)} bytes.`,
     asOf: (revision: number) => `as of revision ${count(revision)}`,

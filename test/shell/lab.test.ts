@@ -127,6 +127,12 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
         WAIT,
       )
       .toBe(true);
+    // calls go round the members, and none is to stay with the one that is cut off
+    await expect.poll(() => state.members.find(({ host }) => host === old.host)?.raft?.role, WAIT).not.toBe("leader");
+    const key = base64("meanwhile");
+    for (const value of ["1", "2", "3"].map(base64)) await run("keys.put", { key, value });
+    for (let times = 0; times < 3; times++) expect((await run("keys.history", { key, limit: 10 })).revisions).toHaveLength(3);
+    await expect.poll(async () => (await run("recording.keys.get", { key, revision: 0, at: Date.now() })).found?.version, WAIT).toBe(3);
     await run("fault.heal", {});
     await expect.poll(() => new Set(state.members.map((member) => member.raft?.lead)).size === 1 && leader() !== undefined, WAIT).toBe(true);
   });

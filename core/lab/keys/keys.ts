@@ -6,6 +6,7 @@ import { CommandError } from "../contract/host.ts";
 import type { Commands, KeyDetail } from "../contract/protocol.ts";
 import { keyHistory } from "./key-history.ts";
 import { type KnownSize, listKeys, summary } from "./key-list.ts";
+import { ServingChannel } from "./serving-channel.ts";
 import { SignedInChannel } from "./signed-in-channel.ts";
 
 const CALL_MS = 5000;
@@ -33,7 +34,7 @@ export class Keys {
     hosts: readonly ((options: ChannelOptions) => MemberChannel)[],
     private readonly onUser?: () => void,
   ) {
-    this.channel = connectAmong(hosts.map((open) => open(CHANNEL)));
+    this.channel = new ServingChannel(connectAmong(hosts.map((open) => open(CHANNEL))));
     this.client = new Client(this.channel);
   }
 

@@ -42,6 +42,10 @@ class Store {
   /** From a snapshot of earlier: connections end, what came later is gone. */
   restore(pairs: Map<string, KeyValue>, revision: number): void {
     Object.assign(this, { pairs: new Map(pairs), revision, events: [], clusterId: this.clusterId + 1n });
+    this.endConnections();
+  }
+
+  endConnections(): void {
     this.life += 1;
     for (const tell of this.tell.splice(0)) tell();
   }
@@ -116,6 +120,15 @@ describe("following all keys", () => {
     await expect.poll(() => held().includes("again")).toBe(true);
     expect(held()).not.toContain("late");
     expect(held(before)).toContain("late");
+  });
+
+  test("when the store serves again, a window is told to ask for what it could not read", async () => {
+    const store = new Store();
+    store.put("a", "1");
+    const { told, held } = follow(store);
+    await expect.poll(() => held()).toEqual(["a"]);
+    store.endConnections();
+    await expect.poll(() => told, { timeout: 10_000 }).toEqual([[], []]);
   });
 
   test("after a pause it goes on where it was, without reading the store again; nothing is claimed for the time between", async () => {

@@ -123,7 +123,8 @@ export class KeyFollower {
         }
         if (rush) await this.sitOut(signal);
       } catch {
-        // no member serves just now; it is tried again
+        // no member serves just now; it is tried again, and then so is what a window could not read meanwhile
+        told = false;
       }
       if (!signal.aborted) await this.pause(AGAIN_MS);
     }
