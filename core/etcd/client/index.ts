@@ -59,3 +59,4 @@ export type { FailedTry } from "./retrying-channel.ts";
 export { follow } from "./follow.ts";
 export { keepLease, renewLease } from "./lease-keeper.ts";
 export { type WatchListener, type Watcher, Watches } from "./watches.ts";
+export { mayRepeat } from "./retry-policy.ts";

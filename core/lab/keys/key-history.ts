@@ -8,7 +8,6 @@ import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
 import { CommandError } from "../contract/host.ts";
 import type { Commands, KeyRevision } from "../contract/protocol.ts";
 import { rangeAt } from "./range-pages.ts";
-import { isNoLeader } from "./serving-channel.ts";
 
 type History = Commands["keys.history"]["reply"];
 
@@ -59,7 +58,7 @@ interface Search {
   readonly signal: AbortSignal;
 }
 
-/** @returns the steps; or the revision behind which to try again, as that of a compaction; null: the signal came first */
+/** @returns the steps; or the revision of a compaction that lies behind `from`; null: the signal came first */
 async function watched(client: Client, { key, from, before, limit, signal }: Search): Promise<KeyRevision[] | number | null> {
   let steps: KeyRevision[] = [];
   const stream = client.watch({ signal });
@@ -82,8 +81,6 @@ async function watched(client: Client, { key, from, before, limit, signal }: Sea
       if (news.length < events.length) return steps;
     }
   } catch (error) {
-    // the next member is asked
-    if (isNoLeader(error) && !signal.aborted) return from - 1;
     if (!signal.aborted) throw error;
   } finally {
     clearInterval(asking);

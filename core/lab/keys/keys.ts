@@ -1,5 +1,5 @@
 /** The lab's own look into the store: lists, values and histories of keys, through the client API as any client has it. */
-import { type Channel, type ChannelOptions, Client, connectAmong, Credentials, type MemberChannel, type User } from "../../etcd/client/index.ts";
+import { type Channel, type ChannelOptions, Client, Credentials, type MemberChannel, type User } from "../../etcd/client/index.ts";
 import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
 import { prefixEnd } from "../../ground/proto/prefix-end.ts";
 import { CommandError } from "../contract/host.ts";
@@ -34,7 +34,7 @@ export class Keys {
     hosts: readonly ((options: ChannelOptions) => MemberChannel)[],
     private readonly onUser?: () => void,
   ) {
-    this.channel = new ServingChannel(connectAmong(hosts.map((open) => open(CHANNEL))));
+    this.channel = new ServingChannel(hosts.map((open) => open(CHANNEL)));
     this.client = new Client(this.channel);
   }
 

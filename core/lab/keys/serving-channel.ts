@@ -1,69 +1,111 @@
 /**
- * A channel for a cluster that people break on purpose: while a majority serves, it gets an answer. Calls go round the members, and one that
- * is cut off or paused would hold every third until its time is up. So calls ask for a leader, as Kubernetes' watches do, and go to the next member
- * where there is none; a read also does where its member is silent.
+ * A channel to a cluster that people break on purpose: while a majority serves, it gets an answer. etcd's client goes round the members, and
+ * one that is cut off or paused would hold every third call until its time is up. This one stays with a member as long as that serves, so
+ * that pages belong together even where a restore has left two clusters. It moves on from one that is gone, has no leader or, for a read, is silent.
  */
-import type { CallOptions, Channel, ClientStream } from "../../etcd/client/index.ts";
-import { EtcdError, StatusError } from "../../ground/proto/errors.ts";
+import { type CallOptions, type Channel, type ClientStream, ConnectionError, mayRepeat } from "../../etcd/client/index.ts";
+import { pause } from "../../ground/platform/pause.ts";
+import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
 import { KVService, type RangeRequest } from "../../ground/proto/gen/etcdserverpb.ts";
 import type { MethodInfo } from "../../ground/proto/wire.ts";
 
-/** Until the next member is asked: after the first refusal, at most after a later one, and after silence. */
+/** A read that has no answer by then goes to the next member as well. */
+const SILENT_MS = 1000;
+/** Between two rounds over members without a leader: at first, and at most. */
 const AGAIN_MS = 50;
 const AGAIN_MS_MAX = 800;
-const SILENT_MS = 1000;
+/** So long a call without a time of its own waits for a leader. */
+const PATIENCE_MS = 5000;
 const NO_LEADER = new EtcdError("NoLeader").message;
 
-/** A member says so before it has done anything: even a write may be sent again. */
-export const isNoLeader = (error: unknown): boolean => error instanceof StatusError && error.message === NO_LEADER;
+type Outcome<Response> = { readonly at: number } & ({ readonly answer: Response } | { readonly error: unknown });
 
 const withLeader = (options: CallOptions): CallOptions => ({ ...options, metadata: { ...options.metadata, hasleader: "true" } });
+const isUnreached = (error: unknown): boolean => error instanceof ConnectionError && !error.sent;
+
+function unlessSilent<T>(answer: Promise<T>): Promise<T | undefined> {
+  let timer: NodeJS.Timeout;
+  return Promise.race([answer, new Promise<undefined>((resolve) => (timer = setTimeout(() => resolve(undefined), SILENT_MS)))]).finally(() =>
+    clearTimeout(timer),
+  );
+}
 
 export class ServingChannel implements Channel {
   readonly endpoint: string;
+  private serving = 0;
+  private closed = false;
 
-  constructor(private readonly inner: Channel) {
-    this.endpoint = inner.endpoint;
+  /** @param members one or more; they are closed with it */
+  constructor(private readonly members: readonly Channel[]) {
+    this.endpoint = members.map((member) => member.endpoint).join(",");
   }
 
   async unary<Request, Response>(method: MethodInfo<Request, Response>, request: Request, options: CallOptions = {}): Promise<Response> {
     const isRead = (method as unknown) === KVService.Range;
-    const asked = isRead && (request as RangeRequest).serializable ? options : withLeader(options);
-    if (options.timeoutMs === undefined) return this.inner.unary(method, request, asked);
-    const endsAt = performance.now() + options.timeoutMs;
+    const endsAt = performance.now() + (options.timeoutMs ?? PATIENCE_MS);
     const over = new AbortController();
-    const signal = options.signal === undefined ? over.signal : AbortSignal.any([options.signal, over.signal]);
-    let next: NodeJS.Timeout | undefined;
-    let refusals = 0;
+    const asked = {
+      ...(isRead && (request as RangeRequest).serializable ? options : withLeader(options)),
+      signal: options.signal === undefined ? over.signal : AbortSignal.any([options.signal, over.signal]),
+    };
+    const ask = (at: number): Promise<Outcome<Response>> =>
+      this.member(at)
+        .unary(method, request, options.timeoutMs === undefined ? asked : { ...asked, timeoutMs: Math.max(1, endsAt - performance.now()) })
+        .then(
+          (answer) => ({ at, answer }),
+          (error: unknown) => ({ at, error }),
+        );
+    const unanswered = new Map<number, Promise<Outcome<Response>>>();
     try {
-      return await new Promise<Response>((resolve, reject) => {
-        /** @returns whether there is time for it */
-        const askIn = (ms: number): boolean => {
-          clearTimeout(next);
-          const inTime = !signal.aborted && performance.now() + ms + AGAIN_MS < endsAt;
-          if (inTime) next = setTimeout(ask, ms);
-          return inTime;
-        };
-        const ask = (): void => {
-          if (isRead) askIn(SILENT_MS);
-          this.inner.unary(method, request, { ...asked, signal, timeoutMs: Math.max(1, endsAt - performance.now()) }).then(resolve, (error: Error) => {
-            if (!isNoLeader(error) || !askIn(Math.min(AGAIN_MS_MAX, AGAIN_MS * 2 ** refusals++))) reject(error);
-          });
-        };
-        ask();
-      });
+      for (let againMs = AGAIN_MS; ; againMs = Math.min(AGAIN_MS_MAX, 2 * againMs)) {
+        const errors: unknown[] = [];
+        for (const at of this.inTurn()) {
+          unanswered.set(at, unanswered.get(at) ?? ask(at));
+          const first = Promise.race(unanswered.values());
+          const outcome = await (isRead ? unlessSilent(first) : first);
+          if (outcome === undefined) continue;
+          unanswered.delete(outcome.at);
+          if ("answer" in outcome) {
+            this.serving = outcome.at;
+            return outcome.answer;
+          }
+          // who tries a write again by hand is to reach another one
+          if (outcome.at === this.serving && (outcome.error as StatusError).code === Code.DeadlineExceeded) this.serving = this.inTurn()[1] ?? 0;
+          if (!this.mayGoOn(method, outcome.error)) throw outcome.error;
+          errors.push(outcome.error);
+        }
+        if (unanswered.size > 0) continue;
+        // where nobody listens there is no election to wait for
+        const refusal = errors.find((error) => !isUnreached(error));
+        if (refusal === undefined || performance.now() + againMs >= endsAt) throw refusal ?? errors[0];
+        await pause(againMs, asked.signal);
+      }
     } finally {
-      clearTimeout(next);
       over.abort();
     }
   }
 
-  /** It is refused, or ends after three elections, where its member has no leader. */
+  /** At the member that answered last. It ends where that has had no leader for three elections. */
   stream<Request, Response>(method: MethodInfo<Request, Response>, options: CallOptions = {}): ClientStream<Request, Response> {
-    return this.inner.stream(method, withLeader(options));
+    return this.member(this.serving).stream(method, withLeader(options));
   }
 
   close(): void {
-    this.inner.close();
+    this.closed = true;
+    for (const member of this.members) member.close();
+  }
+
+  private member(at: number): Channel {
+    if (this.closed) throw new StatusError(Code.Canceled, "grpc: the client connection is closing");
+    return this.members[at]!;
+  }
+
+  private inTurn(): number[] {
+    return this.members.map((_, step) => (this.serving + step) % this.members.length);
+  }
+
+  /** That it has no leader a member says before it has done anything: even a write may be sent again. */
+  private mayGoOn({ service, name }: { readonly service: string; readonly name: string }, error: unknown): boolean {
+    return error instanceof StatusError && (isUnreached(error) || error.message === NO_LEADER || mayRepeat(`${service}/${name}`, error, this.members.length));
   }
 }

@@ -95,7 +95,8 @@ export class KeyFollower {
     let told = false;
     while (!signal.aborted) {
       try {
-        if (this.next > 0 && (await this.isOther())) this.next = 0;
+        // asked first in any case: the watch then goes to a member that serves
+        if (this.isOther(await this.head())) this.next = 0;
         const from = this.next;
         let rush = false;
         for await (const response of this.watch(signal)) {
@@ -173,8 +174,7 @@ export class KeyFollower {
   }
 
   /** A store that is another cluster's or that has not come as far was restored; one that went on for too long is no better. */
-  private async isOther(): Promise<boolean> {
-    const header = await this.head();
+  private isOther(header: pb.ResponseHeader | undefined): boolean {
     if (header === undefined) return false;
     return header.clusterId !== this.clusterId || header.revision + 1 < this.next || header.revision - this.next > CATCH_UP_MAX;
   }
