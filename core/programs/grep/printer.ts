@@ -80,7 +80,8 @@ export class Printer {
       const span = this.matcher.find(text, from);
       if (span === undefined) return;
       if (span.end > span.start) yield span;
-      from = span.end > span.start ? span.end : span.end + 1;
+      // between the halves of a character the engine steps back, and would find the same nothing for ever
+      from = span.end > span.start ? span.end : span.end + ((text.codePointAt(span.end) ?? 0) > 0xffff ? 2 : 1);
     }
   }
 

@@ -62,3 +62,5 @@ printf 'caf\351\n' > a; printf 'caf\350\n' > b; diff a b | od -c; diff -q a b; p
 ### diff of long lists of which thousands of lines are gone
 seq 20000 > a; awk 'NR % 3 != 0 { print } NR % 5000 == 0 { print "new" NR }' a > b; diff a b | cksum; diff a b | grep -c '^<'; diff -u -L a -L b b a | cksum
 seq 30001 40000 > c; diff a c | sed -n '1p;$p'
+### an empty match before a character of two halves
+echo 'a😀b😀' | grep -ob 'b*.\?z*b*' | tail -2; echo 'a😀b😀' | grep -obE '[ab]?'; echo '😀b' | grep --color=always -E '[ab]*' | od -c
