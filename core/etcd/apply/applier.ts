@@ -124,8 +124,8 @@ class StateApplier implements Applier {
     if (request.compaction !== undefined) return this.compact(request.compaction);
     if (request.leaseGrant !== undefined) return { response: this.grant(request.leaseGrant, term) };
     if (request.leaseRevoke !== undefined) {
-      lessor.revoke(request.leaseRevoke.ID, store);
-      return { response: pb.LeaseRevokeResponse.create({ header: this.header(term) }) };
+      const revision = lessor.revoke(request.leaseRevoke.ID, store);
+      return { response: pb.LeaseRevokeResponse.create({ header: { ...this.header(term), revision } }) };
     }
     if (request.leaseCheckpoint !== undefined) {
       for (const { ID, remainingTTL } of request.leaseCheckpoint.checkpoints) lessor.checkpoint(ID, remainingTTL);

@@ -1,5 +1,5 @@
 /** Range as the API means it: filters, sorting, limit and count over what the store finds (etcd server/etcdserver/txn). */
-import type { ReadView } from "../mvcc/api.ts";
+import type { RangeOptions, RangeResult, ReadView } from "../mvcc/api.ts";
 import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import type { RangeResponse } from "../../ground/proto/gen/etcdserverpb.ts";
 import { RangeRequest_SortOrder, RangeRequest_SortTarget, ResponseHeader, type RangeRequest } from "../../ground/proto/gen/etcdserverpb.ts";
@@ -10,18 +10,26 @@ import { EMPTY } from "../../ground/proto/wire.ts";
  * @throws EtcdError Compacted | FutureRevision
  */
 export function executeRange(view: ReadView, request: RangeRequest): RangeResponse {
-  const inOrder = isKeyOrder(request);
+  return rangeResponse(request, view.range(request.key, request.rangeEnd, rangeOptions(request)));
+}
+
+/** What the store is asked. */
+export function rangeOptions(request: RangeRequest): RangeOptions {
   // without an order etcd takes the limit before it sorts, whatever the target
-  const cutEarly = !hasFilters(request) && (inOrder || request.sortOrder === RangeRequest_SortOrder.NONE);
-  const found = view.range(request.key, request.rangeEnd, {
+  const cutEarly = !hasFilters(request) && (isKeyOrder(request) || request.sortOrder === RangeRequest_SortOrder.NONE);
+  return {
     // one more than asked tells whether there are more
     limit: request.limit > 0 && cutEarly ? request.limit + 1 : 0,
     revision: request.revision,
     countOnly: request.countOnly,
     keysOnly: request.keysOnly && request.sortTarget !== RangeRequest_SortTarget.VALUE,
-  });
+  };
+}
+
+/** What is made of the store's answer. */
+export function rangeResponse(request: RangeRequest, found: RangeResult): RangeResponse {
   let kvs = hasFilters(request) ? found.kvs.filter((kv) => passes(kv, request)) : found.kvs;
-  if (!inOrder) sort(kvs, request);
+  if (!isKeyOrder(request)) sort(kvs, request);
   const more = request.limit > 0 && kvs.length > request.limit;
   if (more) kvs = kvs.slice(0, request.limit);
   if (request.keysOnly) kvs = kvs.map((kv) => (kv.value.length === 0 ? kv : { ...kv, value: EMPTY }));

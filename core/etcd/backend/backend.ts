@@ -54,6 +54,8 @@ export interface Backend extends BackendReader {
   onCommit(hook: (put: (bucket: BucketName, key: Buffer, value: Buffer) => void) => void): void;
   /** Resolves when everything put before the call is durable. @throws DiskError: the member must stop */
   commit(): Promise<void>;
+  /** No commit begins before `work` has ended: what it puts over several turns of the event loop belongs into one. If it fails, none ever does. */
+  keepTogether(work: Promise<void>): void;
   /** Operations not yet durable. */
   pending(): number;
   /** Bytes of the file in pages ever used (hwm * page size), and of those not free. */

@@ -4,7 +4,7 @@ import { Database } from "../bbolt/database.ts";
 import { BboltError } from "../bbolt/errors.ts";
 import type { Transaction } from "../bbolt/transaction.ts";
 import type { Disk } from "../../ground/platform/disk.ts";
-import { nextTurn } from "./turns.ts";
+import { nextTurn } from "../../ground/platform/next-turn.ts";
 
 const PAIRS_PER_TRANSACTION = 10000;
 const PAIRS_PER_TURN = 1000;

@@ -36,6 +36,35 @@ describe("backend", () => {
     rmSync(folder, { recursive: true });
   });
 
+  it("commits nothing in the middle of work that is kept together, nor of the next that follows it at once", async () => {
+    backend = await openBackend(nodeDisk, nodeClock, path, { batchIntervalMs: 1, batchLimit: 1 });
+    const commits: number[] = [];
+    backend.onCommitted((_, operations) => commits.push(operations));
+    const work = async (name: string): Promise<void> => {
+      for (const part of [1, 2, 3]) {
+        backend.put("key", b(name + part), b("v"));
+        await new Promise((resolve) => setTimeout(resolve, 5));
+      }
+    };
+    const first = work("a");
+    backend.keepTogether(first);
+    const asked = backend.commit();
+    await first;
+    backend.keepTogether(work("b"));
+    await asked;
+    expect(commits).toEqual([6]);
+  });
+
+  it("never commits the half of such work that fails", async () => {
+    backend = await openBackend(nodeDisk, nodeClock, path, never);
+    backend.put("key", b("half"), b("v"));
+    backend.keepTogether(Promise.reject(new Error("broken off")));
+    await expect(backend.commit()).rejects.toThrow("broken off");
+    await backend.close();
+    backend = await openBackend(nodeDisk, nodeClock, path, never);
+    expect(backend.get("key", b("half"))).toBeUndefined();
+  });
+
   it("makes a new file with all buckets, of the size that etcd's has", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, never);
     expect(backend.size()).toBe(20480);

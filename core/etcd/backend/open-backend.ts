@@ -12,7 +12,7 @@ import { type Backend, type BackendOptions, type BackendSnapshot, type BucketNam
 import { copyCompactly } from "./defragment.ts";
 import { hotCopy } from "./hot-copy.ts";
 import { mergedRange } from "./merged-range.ts";
-import { nextTurn } from "./turns.ts";
+import { nextTurn } from "../../ground/platform/next-turn.ts";
 import { WriteBuffer } from "./write-buffer.ts";
 
 const nameBytes = new Map(bucketNames.map((name) => [name, Buffer.from(name)] as const));
@@ -80,6 +80,8 @@ class BatchingBackend implements Backend {
   private busy: Promise<void> | undefined;
   /** the commit that will follow it */
   private queued: Promise<void> | undefined;
+  /** what no commit may cut in two; never rejects */
+  private together: Promise<void> | undefined;
   private failure: Error | undefined;
   private readonly failureListeners: ((error: Error) => void)[] = [];
   private readonly committedListeners: ((durationSeconds: number, operations: number) => void)[] = [];
@@ -165,6 +167,16 @@ class BatchingBackend implements Backend {
     this.mustTakeWrites();
     await this.flush();
     if (this.failure !== undefined) throw this.failure;
+  }
+
+  keepTogether(work: Promise<void>): void {
+    const together = work
+      .catch((error: unknown) => this.fail(error))
+      .then(() => {
+        // the next such work may have begun already
+        if (this.together === together) this.together = undefined;
+      });
+    this.together = together;
   }
 
   pending(): number {
@@ -282,8 +294,9 @@ class BatchingBackend implements Backend {
   /** Commits what is gathered; never rejects: a failure is kept in `failure` and told to the listeners. */
   private flush(): Promise<void> {
     if (this.failure !== undefined) return Promise.resolve();
-    if (this.busy === undefined) return this.occupy(() => this.commitBatch());
-    this.queued ??= this.busy.then(() => {
+    const before = this.busy ?? this.together;
+    if (before === undefined) return this.occupy(() => this.commitBatch());
+    this.queued ??= before.then(() => {
       this.queued = undefined;
       return this.flush();
     });

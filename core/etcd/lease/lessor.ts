@@ -95,20 +95,22 @@ export class Lessor implements LeaseAttachments {
 
   /**
    * Deletes the lease and its keys, in key order, in one transaction of the store.
+   * @returns the store's revision with that transaction
    * @throws EtcdError LeaseNotFound
    */
-  revoke(id: bigint, store: Store): void {
+  revoke(id: bigint, store: Store): number {
     const lease = this.leases.get(id);
     if (lease === undefined) throw new EtcdError("LeaseNotFound");
     const keys = [...lease.keys].sort();
     const transaction = store.write();
-    for (const key of keys) transaction.deleteRange(keyBytes(key), Buffer.alloc(0));
+    transaction.deleteKeys({ length: keys.length, at: (place) => keyBytes(keys[place]!) });
     this.leases.delete(id);
     this.backend.delete("lease", leaseKey(id));
     transaction.end();
     this.meters.revoked++;
     lease.end(new EtcdError("LeaseNotFound"));
     this.trim();
+    return transaction.revision();
   }
 
   /**

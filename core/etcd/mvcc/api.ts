@@ -1,7 +1,7 @@
 /**
  * The multi-version store as the rest of a member sees it (etcd server/storage/mvcc). Implemented in this folder over a
- * Backend. Not re-entrant: one write transaction at a time, and everything but compaction and hashing is synchronous,
- * because applying an entry must be one step.
+ * Backend. Not re-entrant: one write transaction at a time, and all of it is synchronous, because applying an entry must be one step.
+ * What takes long goes on in later turns of the event loop, unseen by readers: compaction, hashing, large ranges and large deletions.
  * Range ends as on the wire: empty = the one key, "\0" = everything from the key on, else exclusive.
  */
 import type { Backend } from "../backend/backend.ts";
@@ -37,6 +37,12 @@ export interface ReadView {
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult;
 }
 
+/** Keys whose bytes are made when they are asked for: to make a million at once takes a second. */
+export interface KeyList {
+  readonly length: number;
+  at(place: number): Buffer;
+}
+
 export interface WriteTransaction extends ReadView {
   /**
    * Key and value are copied.
@@ -46,6 +52,8 @@ export interface WriteTransaction extends ReadView {
    */
   put(key: Buffer, value: Buffer, lease: bigint): number;
   deleteRange(key: Buffer, rangeEnd: Buffer): { readonly deleted: number; readonly revision: number };
+  /** @param keys that exist, each once */
+  deleteKeys(keys: KeyList): void;
   /** Makes it visible, tells the watchers. Must be called, once; without changes the revision does not move. */
   end(): void;
 }

@@ -6,25 +6,18 @@
 import type { Backend } from "../backend/backend.ts";
 import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { EMPTY, Writer } from "../../ground/proto/wire.ts";
-import type { RangeOptions, RangeResult } from "./api.ts";
-import { keyString } from "./key-range.ts";
+import type { KeyList, RangeOptions, RangeResult } from "./api.ts";
 import { KeyIndex } from "./keys/key-index.ts";
 import type { Entry } from "./keys/key-table.ts";
 import { RecordSlab } from "./record-slab.ts";
 import { REVISION_BYTES, writeRevision } from "./revision.ts";
+import { isEnoughForOneTurn, readRecord, UnreadRecords } from "./unread-records.ts";
 import { ValueCache } from "./value-cache.ts";
 
-/** The index says that a record exists which the backend does not have: the member must stop. */
-class MissingRecordError extends Error {
-  override readonly name = "MissingRecordError";
-  readonly code = "mvcc.missing_record";
-  constructor(
-    readonly key: string,
-    readonly main: number,
-    readonly sub: number,
-  ) {
-    super(`mvcc: revision ${main}_${sub} of key ${JSON.stringify(key)} is not in the backend`);
-  }
+/** A range as far as it could be read at one go. */
+export interface Found extends Omit<RangeResult, "revision"> {
+  /** of a large one: `kvs` is not whole before these are read */
+  readonly unread: UnreadRecords | undefined;
 }
 
 export class Keyspace {
@@ -34,7 +27,6 @@ export class Keyspace {
   /** apart: what is written is let go with its batch, and one cached pair would keep its whole slab */
   private readonly written = new RecordSlab();
   private readonly cached = new RecordSlab();
-  private readonly sought = Buffer.alloc(REVISION_BYTES);
 
   constructor(
     readonly backend: Backend,
@@ -44,31 +36,43 @@ export class Keyspace {
   }
 
   /** @param at revision to read at */
-  range(key: Buffer, rangeEnd: Buffer, at: number, { limit, countOnly, keysOnly = false }: RangeOptions): Omit<RangeResult, "revision"> {
+  range(key: Buffer, rangeEnd: Buffer, at: number, { limit, countOnly, keysOnly = false }: RangeOptions): Found {
     const { index, table } = this;
-    if (countOnly) return { kvs: [], count: index.count(key, rangeEnd, at) };
+    if (countOnly) return { kvs: [], count: index.count(key, rangeEnd, at), unread: undefined };
     const kvs: KeyValue[] = [];
     let cut = false;
+    let unread: UnreadRecords | undefined;
+    let records = 0;
+    let bytes = 0;
     index.scan(key, rangeEnd, (entry) => {
       const position = table.liveAt(entry, at);
       if (position < 0) return true;
       cut = limit > 0 && kvs.length >= limit;
       if (cut) return false;
-      if (position < table.newest(entry)) kvs.push(KeyValue.decode(this.record(entry, position)));
-      else kvs.push(keysOnly ? this.withoutValue(entry, position) : (this.cache.get(entry) ?? this.read(entry, position)));
+      const known = position < table.newest(entry) ? undefined : keysOnly ? this.withoutValue(entry, position) : this.cache.get(entry);
+      if (known !== undefined) kvs.push(known);
+      else if (isEnoughForOneTurn(records++, bytes)) {
+        unread ??= new UnreadRecords(this.backend, kvs);
+        unread.add(table.mainAt(entry, position), table.subAt(entry, position));
+      } else {
+        const kv = this.read(entry, position);
+        kvs.push(kv);
+        bytes += kv.value.length;
+      }
       return true;
     });
-    return { kvs, count: cut ? index.count(key, rangeEnd, at) : kvs.length };
+    return { kvs, count: cut ? index.count(key, rangeEnd, at) : kvs.length, unread };
   }
 
-  /** The keys of a range that exist now. */
-  living(key: Buffer, rangeEnd: Buffer): Buffer[] {
-    const keys: Buffer[] = [];
+  /** The keys of a range that exist now; good until the next compaction. */
+  living(key: Buffer, rangeEnd: Buffer): KeyList {
+    const { table } = this;
+    const entries: Entry[] = [];
     this.index.scan(key, rangeEnd, (entry) => {
-      if (!this.table.isDead(entry)) keys.push(this.table.key(entry));
+      if (!table.isDead(entry)) entries.push(entry);
       return true;
     });
-    return keys;
+    return { length: entries.length, at: (place) => table.key(entries[place]!) };
   }
 
   /** Writes a record. @returns it */
@@ -95,9 +99,11 @@ export class Keyspace {
     return record;
   }
 
-  private read(entry: Entry, newest: number): KeyValue {
-    // a copy: a view would keep a whole page of the backend alive
-    const kv = KeyValue.decode(this.cached.copy(this.record(entry, newest)));
+  private read(entry: Entry, position: number): KeyValue {
+    const { table } = this;
+    const record = readRecord(this.backend, table.mainAt(entry, position), table.subAt(entry, position));
+    if (position < table.newest(entry)) return KeyValue.decode(record);
+    const kv = KeyValue.decode(this.cached.copy(record));
     this.cache.hold(entry, kv);
     return kv;
   }
@@ -107,14 +113,5 @@ export class Keyspace {
     const { table } = this;
     const modRevision = table.mainAt(entry, newest);
     return { key: table.key(entry), createRevision: table.created(entry), modRevision, version: table.version(entry), value: EMPTY, lease: table.lease(entry) };
-  }
-
-  private record(entry: Entry, position: number): Buffer {
-    const main = this.table.mainAt(entry, position);
-    const sub = this.table.subAt(entry, position);
-    writeRevision(this.sought, 0, main, sub, false);
-    const record = this.backend.get("key", this.sought);
-    if (record === undefined) throw new MissingRecordError(keyString(this.table.key(entry)), main, sub);
-    return record;
   }
 }

@@ -1,5 +1,6 @@
 /** The multi-version store: joins key space, transactions, watch hub, compaction and hash (etcd server/storage/mvcc). */
 import type { Backend, KeyValuePair } from "../backend/backend.ts";
+import { nextTurn } from "../../ground/platform/next-turn.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import { StoreMeters } from "../../ground/platform/meters.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
@@ -11,8 +12,9 @@ import { keyBytes } from "./key-range.ts";
 import type { Keyspace } from "./keyspace.ts";
 import { restoreKeyspace, type RestoredKeyspace } from "./restore-keyspace.ts";
 import { RevisionSet, encodeRevision } from "./revision.ts";
+import type { UnreadRecords } from "./unread-records.ts";
 import { WatchHub } from "./watch-hub.ts";
-import { StoreTransaction, readRange } from "./write-transaction.ts";
+import { StoreTransaction, findRange, whole } from "./write-transaction.ts";
 
 export interface StoreOptions {
   readonly backend: Backend;
@@ -27,6 +29,8 @@ export interface StoreOptions {
   readonly valueCacheBytes?: number;
   /** Hash the key space at each compaction, before anything is deleted: what the check of compaction hashes compares. */
   readonly hashCompactions?: boolean;
+  /** A transaction that ends with a large deletion is finished in later turns of the event loop: whoever writes waits for `finishing`. */
+  readonly deletesInTurns?: boolean;
   readonly meters?: StoreMeters;
   /** Told of what does not stop the store: a key whose lease is gone, a resumed compaction that failed. */
   readonly warn?: (message: string, detail: Readonly<Record<string, unknown>>) => void;
@@ -56,6 +60,8 @@ const COMPACTION_HASHES_MAX = 10;
 const VALUE_CACHE_BYTES = 8 * 1024 * 1024;
 
 export class MvccStore implements Store {
+  /** Of a transaction that has ended and is not visible yet. Nothing else may be written before it resolves. */
+  finishing: Promise<void> | undefined;
   private keyspace: Keyspace;
   private compactor: Compactor;
   /** the compaction that the present database had not finished when it came */
@@ -65,7 +71,9 @@ export class MvccStore implements Store {
   private compacted: number;
   private writing = false;
   private readonly listeners = new Set<(revision: number, events: readonly Event[]) => void>();
-  private readonly hashing = new Set<Promise<unknown>>();
+  /** hashes and large ranges under way: no compaction that comes meanwhile deletes before they are done */
+  private readonly reading = new Set<Promise<unknown>>();
+  private closed = false;
   private storedHashes: KvHash[] = [];
   private readonly meters: StoreMeters;
 
@@ -100,13 +108,25 @@ export class MvccStore implements Store {
 
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult {
     this.meters.ranges++;
-    return readRange(this.keyspace, key, rangeEnd, options, this.current, this.compacted);
+    return whole(findRange(this.keyspace, key, rangeEnd, options, this.current, this.compacted), this.current);
+  }
+
+  /**
+   * As `range`, of the store as it is now; but raft and other clients have their turns while a large one is read.
+   * @throws EtcdError Compacted | FutureRevision | Stopped
+   */
+  rangeInTurns(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult | Promise<RangeResult> {
+    this.meters.ranges++;
+    const { kvs, count, unread } = findRange(this.keyspace, key, rangeEnd, options, this.current, this.compacted);
+    const result = { kvs, count, revision: this.current };
+    if (unread === undefined) return result;
+    return this.undisturbed(this.readInTurns(unread)).then((read) => (read ? result : this.rangeInTurns(key, rangeEnd, options)));
   }
 
   write(): WriteTransaction {
     if (this.writing) throw new Error("mvcc: one write transaction at a time");
     this.writing = true;
-    return new StoreTransaction(this.keyspace, this.options.leases, this.current, this.compacted, (transaction) => this.finish(transaction));
+    return new StoreTransaction(this.keyspace, this.options.leases, this.current, this.compacted, (transaction) => this.end(transaction));
   }
 
   compact(revision: number): Promise<void> {
@@ -173,9 +193,48 @@ export class MvccStore implements Store {
   }
 
   close(): void {
+    this.closed = true;
     this.compactor.stop();
     this.hub.close();
     this.listeners.clear();
+  }
+
+  /** @returns false: a received database has taken the place of the one that it began with */
+  private async readInTurns(unread: UnreadRecords): Promise<boolean> {
+    const { keyspace } = this;
+    for (const parts = unread.read(); parts.next().done !== true;) {
+      await nextTurn();
+      if (this.closed) throw new EtcdError("Stopped");
+      if (keyspace !== this.keyspace) return false;
+    }
+    return true;
+  }
+
+  private undisturbed<T>(reading: Promise<T>): Promise<T> {
+    this.reading.add(reading);
+    return reading.finally(() => this.reading.delete(reading));
+  }
+
+  private end(transaction: StoreTransaction): void {
+    if (transaction.isLong && this.options.deletesInTurns === true) this.finishing = this.finishInTurns(transaction);
+    else {
+      transaction.bury();
+      this.finish(transaction);
+    }
+  }
+
+  /** Readers do not see the tombstones meanwhile, which are of a revision to come. */
+  private async finishInTurns(transaction: StoreTransaction): Promise<void> {
+    while (transaction.isLong) {
+      await nextTurn();
+      transaction.work(this.isWatched);
+    }
+    this.finishing = undefined;
+    this.finish(transaction);
+  }
+
+  private get isWatched(): boolean {
+    return this.hub.isListening || this.listeners.size > 0;
   }
 
   private finish(transaction: StoreTransaction): void {
@@ -183,7 +242,7 @@ export class MvccStore implements Store {
     this.count(transaction);
     if (transaction.changes === 0) return;
     this.current = transaction.revision();
-    if (!this.hub.isListening && this.listeners.size === 0) return;
+    if (!this.isWatched) return;
     const events = transaction.events();
     this.hub.notify(this.current, events);
     for (const listener of this.listeners) listener(this.current, events);
@@ -203,7 +262,7 @@ export class MvccStore implements Store {
     const begun = this.options.clock.monotonic();
     this.keyspace.index.compact(revision, (main, sub, dead) => dropped.add(main, sub, dead));
     this.meters.indexCompaction.observe(this.options.clock.monotonic() - begun);
-    return this.compactor.schedule(revision, dropped, Promise.allSettled([...this.hashing, ...before]));
+    return this.compactor.schedule(revision, dropped, Promise.allSettled([...this.reading, ...before]));
   }
 
   /** A received database has this compaction or a later one, done or to be resumed: who waited for the old records to go waits for that. */
@@ -222,14 +281,12 @@ export class MvccStore implements Store {
     const any = this.keyspace.index.keep(revision, compactRevision, kept);
     const { backend } = this.keyspace;
     // a compaction that starts meanwhile deletes only afterwards; one under way deletes what does not count anyway
-    const hashing = hashRecords(backend, this.options.clock, { revision, compactRevision, kept: any ? kept : undefined });
-    this.hashing.add(hashing);
+    const hashing = this.undisturbed(hashRecords(backend, this.options.clock, { revision, compactRevision, kept: any ? kept : undefined }));
     const begun = this.options.clock.monotonic();
     try {
       return { hash: await hashing, revision, compactRevision };
     } finally {
       this.meters.hashByRevision.observe((this.options.clock.monotonic() - begun) / 1000);
-      this.hashing.delete(hashing);
     }
   }
 

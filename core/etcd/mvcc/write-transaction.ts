@@ -1,24 +1,38 @@
 /** One write transaction: all its changes get one revision, told apart by sub-revisions, and it reads its own writes. */
 import { type Event, Event_EventType, KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
-import type { LeaseAttachments, RangeOptions, RangeResult, WriteTransaction } from "./api.ts";
-import type { Keyspace } from "./keyspace.ts";
+import { EMPTY } from "../../ground/proto/wire.ts";
+import type { KeyList, LeaseAttachments, RangeOptions, RangeResult, WriteTransaction } from "./api.ts";
+import type { Found, Keyspace } from "./keyspace.ts";
 
 /** Shared: an array that grows from nothing takes room for sixteen at once, and nearly all transactions change one key. */
 const nothing: never[] = [];
+const noKeys: KeyList = { length: 0, at: () => EMPTY };
 
-/** Checks and reads for anything that reads at a revision: `current` is the newest one the reader may see. */
-export function readRange(keyspace: Keyspace, key: Buffer, rangeEnd: Buffer, options: RangeOptions, current: number, compacted: number): RangeResult {
+/** More keys than this are deleted in several turns of the event loop, where the store may take them. */
+const DELETES_PER_TURN = 2000;
+
+/** Checks and begins to read for anything that reads at a revision: `current` is the newest one the reader may see. */
+export function findRange(keyspace: Keyspace, key: Buffer, rangeEnd: Buffer, options: RangeOptions, current: number, compacted: number): Found {
   if (options.revision > current) throw new EtcdError("FutureRevision");
   const at = options.revision <= 0 ? current : options.revision;
   if (at < compacted) throw new EtcdError("Compacted");
-  const { kvs, count } = keyspace.range(key, rangeEnd, at, options);
-  return { kvs, count, revision: current };
+  return keyspace.range(key, rangeEnd, at, options);
+}
+
+/** Reads the rest at once. */
+export function whole({ kvs, count, unread }: Found, revision: number): RangeResult {
+  if (unread !== undefined) Array.from(unread.read());
+  return { kvs, count, revision };
 }
 
 export class StoreTransaction implements WriteTransaction {
   /** what was written of each change: most are never looked at again, so they are not decoded */
   private records: Buffer[] = nothing;
+  private decoded: Event[] = nothing;
+  /** of the last deletion, and how many of them, from the end, have no tombstone yet */
+  private doomed: KeyList = noKeys;
+  private unburied = 0;
   puts = 0;
   deletes = 0;
   ranges = 0;
@@ -39,17 +53,29 @@ export class StoreTransaction implements WriteTransaction {
   }
 
   get changes(): number {
-    return this.records.length;
+    return this.records.length + this.unburied;
   }
 
+  /** Whether there is more left to do than fits into one turn of the event loop. */
+  get isLong(): boolean {
+    return this.unburied > 0;
+  }
+
+  /**
+   * Does a part of what is left.
+   * @param watched its events will be asked for
+   */
+  work(watched: boolean): void {
+    this.bury(DELETES_PER_TURN);
+    if (watched) this.events();
+  }
+
+  /** Of the changes that are written so far. */
   events(): Event[] {
-    return this.records.map((record): Event => {
-      const kv = KeyValue.decode(record);
-      if (kv.modRevision > 0) return { type: Event_EventType.PUT, kv, prevKv: undefined };
-      // a tombstone's record is the key alone
-      kv.modRevision = this.begin + 1;
-      return { type: Event_EventType.DELETE, kv, prevKv: undefined };
-    });
+    const { records, decoded } = this;
+    if (decoded.length === 0) this.decoded = records.map((record) => this.eventOf(record));
+    else while (decoded.length < records.length) decoded.push(this.eventOf(records[decoded.length]!));
+    return this.decoded;
   }
 
   compactRevision(): number {
@@ -58,27 +84,37 @@ export class StoreTransaction implements WriteTransaction {
 
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult {
     this.ranges++;
-    return readRange(this.keyspace, key, rangeEnd, options, this.revision(), this.compacted);
+    this.bury();
+    return whole(findRange(this.keyspace, key, rangeEnd, options, this.revision(), this.compacted), this.revision());
   }
 
   put(key: Buffer, value: Buffer, lease: bigint): number {
     this.checkOpen();
+    this.bury();
     const before = this.leases.leaseOf(key);
     // first what can fail, so that a failure changes nothing
     if (lease !== 0n) this.leases.attach(lease, key);
     if (before !== 0n && before !== lease) this.leases.detach(before, key);
     this.puts++;
     this.putBytes += key.length + value.length;
-    this.remember(this.keyspace.put(key, value, lease, this.begin + 1, this.changes));
+    this.remember(this.keyspace.put(key, value, lease, this.begin + 1, this.records.length));
     return this.begin + 1;
   }
 
   deleteRange(key: Buffer, rangeEnd: Buffer): { deleted: number; revision: number } {
     this.checkOpen();
+    this.bury();
     this.deletes++;
     const living = this.keyspace.living(key, rangeEnd);
-    for (const one of living) this.deleteOne(one);
+    this.doom(living);
     return { deleted: living.length, revision: this.revision() };
+  }
+
+  deleteKeys(keys: KeyList): void {
+    this.checkOpen();
+    this.bury();
+    this.deletes += keys.length;
+    this.doom(keys);
   }
 
   end(): void {
@@ -87,15 +123,34 @@ export class StoreTransaction implements WriteTransaction {
     this.finish(this);
   }
 
+  /** Gives so many of the doomed their tombstones; by default all, because what follows in the transaction has to see them. */
+  bury(most = Infinity): void {
+    for (let left = Math.min(most, this.unburied); left > 0; left--) this.deleteOne(this.doomed.at(this.doomed.length - this.unburied--));
+  }
+
+  private doom(keys: KeyList): void {
+    this.doomed = keys;
+    this.unburied = keys.length;
+    if (keys.length <= DELETES_PER_TURN) this.bury();
+  }
+
+  private eventOf(record: Buffer): Event {
+    const kv = KeyValue.decode(record);
+    if (kv.modRevision > 0) return { type: Event_EventType.PUT, kv, prevKv: undefined };
+    // a tombstone's record is the key alone
+    kv.modRevision = this.begin + 1;
+    return { type: Event_EventType.DELETE, kv, prevKv: undefined };
+  }
+
   private deleteOne(key: Buffer): void {
-    const record = this.keyspace.delete(key, this.begin + 1, this.changes);
+    const record = this.keyspace.delete(key, this.begin + 1, this.records.length);
     const lease = this.leases.leaseOf(key);
     if (lease !== 0n) this.leases.detach(lease, key);
     this.remember(record);
   }
 
   private remember(record: Buffer): void {
-    if (this.changes === 0) this.records = [record];
+    if (this.records.length === 0) this.records = [record];
     else this.records.push(record);
   }
 

@@ -26,6 +26,10 @@ export interface ApplyingParts {
   readonly alarms: AlarmStore;
   readonly cluster: Cluster;
   readonly consistentIndex: ConsistentIndex;
+  /** what the store still has to do of the entry that it was just given */
+  readonly finishing: () => Promise<void> | undefined;
+  /** keeps the database from a commit until this has ended */
+  readonly keepTogether: (work: Promise<void>) => void;
   readonly proposals: Proposals<ApplyResult>;
   readonly applyToRaft: (change: ConfChange) => ConfState;
   readonly clock: Clock;
@@ -104,8 +108,8 @@ export class Applying {
       const entry = entries[at]!;
       if (entry.index <= this.index) continue;
       if (entry.index > this.index + 1) throw new Error(`unexpected committed entry index ${entry.index}; applied is ${this.index}`);
-      const hashing = this.applyOne(entry);
-      if (hashing !== undefined) await hashing;
+      const rest = this.applyOne(entry);
+      if (rest !== undefined) await rest;
       // the clock is not asked for every small entry
       if ((at & 15) === 15 && clock.monotonic() - stretch > STRETCH_MS) {
         this.reached();
@@ -158,8 +162,13 @@ export class Applying {
   private applyOne(entry: Entry): Promise<void> | undefined {
     const fresh = entry.index > this.parts.consistentIndex.index;
     if (entry.type === EntryType.EntryNormal) {
-      const hashing = this.applyNormal(entry, fresh);
-      if (hashing !== undefined) return hashing.then(() => this.passed(entry, fresh));
+      const rest = this.applyNormal(entry, fresh);
+      if (rest !== undefined) {
+        const applied = rest.then(() => this.passed(entry, fresh));
+        // a commit holds whole entries, and the index of the last of them
+        if (this.parts.finishing() !== undefined) this.parts.keepTogether(applied);
+        return applied;
+      }
     } else if (entry.type === EntryType.EntryConfChange) this.applyConfChange(entry, fresh);
     else throw new Error(`unknown entry type ${entry.type} at index ${entry.index}; must be either EntryNormal or EntryConfChange`);
     this.passed(entry, fresh);
@@ -191,21 +200,26 @@ export class Applying {
     if (unhashed === undefined) return this.applyRequest(request, entry, fresh);
     return this.parts.hashPassword(unhashed.password).then((hash) => {
       unhashed.hashedPassword = hash;
-      this.applyRequest(request, entry, fresh);
+      return this.applyRequest(request, entry, fresh);
     });
   }
 
-  private applyRequest(request: InternalRaftRequest, entry: Entry, fresh: boolean): undefined {
-    const { applier, proposals } = this.parts;
-    const id = request.ID !== 0n ? request.ID : (request.header?.ID ?? 0n);
+  private applyRequest(request: InternalRaftRequest, entry: Entry, fresh: boolean): Promise<void> | undefined {
     const begun = this.parts.clock.monotonic();
-    const result = applier.apply(request, entry.index, entry.term, fresh);
-    if (fresh) {
-      const error = result?.error;
-      const success = error === undefined || (error instanceof EtcdError && error.reason === "Compacted");
-      this.parts.meters.applied.observe(operationOf(request), success, (this.parts.clock.monotonic() - begun) / 1000);
-    }
-    if (!fresh || result === undefined) return;
+    const result = this.parts.applier.apply(request, entry.index, entry.term, fresh);
+    const finishing = this.parts.finishing();
+    if (finishing !== undefined) return finishing.then(() => this.answer(request, result, begun));
+    if (fresh) this.answer(request, result, begun);
+    return undefined;
+  }
+
+  private answer(request: InternalRaftRequest, result: ApplyResult | undefined, begun: number): void {
+    const { proposals, meters, clock } = this.parts;
+    const id = request.ID !== 0n ? request.ID : (request.header?.ID ?? 0n);
+    const error = result?.error;
+    const success = error === undefined || (error instanceof EtcdError && error.reason === "Compacted");
+    meters.applied.observe(operationOf(request), success, (clock.monotonic() - begun) / 1000);
+    if (result === undefined) return;
     if (result.error instanceof EtcdError && result.error.reason === "NoSpace" && !this.parts.alarms.isRaised(AlarmType.NOSPACE)) {
       this.parts.log.warn("message exceeded backend quota; raising alarm", { error: result.error.message });
       void this.listener.raiseNoSpace().then(() => proposals.answer(id, result));

@@ -60,12 +60,11 @@ export class AuthGate {
    * @param check of the permissions
    * @throws EtcdError, AuthOldRevision also where users or roles changed since the token was made
    */
-  async read<T>(context: RequestContext, check: (info: AuthInfo | undefined) => void, get: () => T): Promise<T> {
+  async read<T>(context: RequestContext, check: (info: AuthInfo | undefined) => void, get: () => T | Promise<T>): Promise<T> {
     const info = await this.identify(context);
     check(info);
-    const result = get();
     if (info !== undefined && info.revision !== 0 && info.revision !== this.auth.revision) throw new EtcdError("AuthOldRevision");
-    return result;
+    return get();
   }
 
   /** All keys of a lease must be his to write. */

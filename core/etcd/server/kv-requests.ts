@@ -1,8 +1,9 @@
 /** Keys and values as clients ask for them (server/etcdserver/v3_server.go; quota checks of api/v3rpc/quota.go). */
 import type { ApplyResponse, ApplyResult } from "../apply/applier.ts";
 import { checkTxnAuth } from "../apply/auth-checks.ts";
-import { executeRange } from "../apply/execute-range.ts";
+import { rangeOptions, rangeResponse } from "../apply/execute-range.ts";
 import { executeReadOnlyTxn, isReadOnlyTxn, isSerializableTxn } from "../apply/execute-txn.ts";
+import type { RangeResult } from "../mvcc/api.ts";
 import { CompactionStoppedError } from "../mvcc/compactor.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
 import { AlarmType } from "../../ground/proto/gen/etcdserverpb.ts";
@@ -45,15 +46,22 @@ export class KvRequests {
 
   range(request: pb.RangeRequest, context: RequestContext): Promise<pb.RangeResponse> {
     const { state, clock, meters } = this.parts;
-    const get = (): pb.RangeResponse => {
+    const get = (): pb.RangeResponse | Promise<pb.RangeResponse> => {
       const begun = clock.monotonic();
-      let histogram = meters.server.rangeFailed;
-      try {
-        const response = executeRange(state.store, request);
-        histogram = meters.server.range;
+      const answer = (found: RangeResult): pb.RangeResponse => {
+        const response = rangeResponse(request, found);
+        meters.server.range.observe((clock.monotonic() - begun) / 1000);
         return response;
-      } finally {
-        histogram.observe((clock.monotonic() - begun) / 1000);
+      };
+      const fail = (error: unknown): never => {
+        meters.server.rangeFailed.observe((clock.monotonic() - begun) / 1000);
+        throw error;
+      };
+      try {
+        const found = state.store.rangeInTurns(request.key, request.rangeEnd, rangeOptions(request));
+        return found instanceof Promise ? found.then(answer, fail) : answer(found);
+      } catch (error) {
+        return fail(error);
       }
     };
     return this.read("range", request.serializable, context, (info) => state.auth.checkRange(info, request.key, request.rangeEnd), get);
@@ -103,13 +111,20 @@ export class KvRequests {
   }
 
   /** What does not go through the log. @param check of the caller's permissions, while auth is on */
-  private async read<T>(kind: string, serializable: boolean, context: RequestContext, check: Parameters<AuthGate["read"]>[1], get: () => T): Promise<T> {
+  private async read<T>(
+    kind: string,
+    serializable: boolean,
+    context: RequestContext,
+    check: Parameters<AuthGate["read"]>[1],
+    get: () => T | Promise<T>,
+  ): Promise<T> {
     const { reads, gate, clock, meters } = this.parts;
     const begun = clock.monotonic();
     let success = false;
     try {
       if (!serializable) await reads.wait();
-      const response = gate.enabled ? await gate.read(context, check, get) : get();
+      const got = gate.enabled ? gate.read(context, check, get) : get();
+      const response = got instanceof Promise ? await got : got;
       success = true;
       return response;
     } finally {

@@ -236,6 +236,8 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
       alarms: state.alarms,
       cluster: state.cluster,
       consistentIndex: state.consistentIndex,
+      finishing: () => state.store.finishing,
+      keepTogether: (work) => state.backend.keepTogether(work),
       proposals,
       applyToRaft: (change) => loop.applyConfChange(change),
       clock,

@@ -18,6 +18,8 @@ export interface Load {
   patienceMs: number;
   /** the share of requests that put or delete many keys at once; absent: none */
   bulk?: number;
+  /** the share of requests that put, list or delete a few keys under one prefix; absent: none */
+  prefixes?: number;
 }
 
 const keyCount = 6;
@@ -66,6 +68,7 @@ export class Client {
 
   private act(): Promise<void> {
     if (this.load.bulk !== undefined && this.world.random.float() < this.load.bulk) return this.bulk();
+    if (this.load.prefixes !== undefined && this.world.random.float() < this.load.prefixes) return this.usePrefix();
     const what = this.world.random.below(100);
     if (what < 45) return this.put();
     if (what < 65) return this.get(this.world.random.below(4) === 0);
@@ -177,13 +180,44 @@ export class Client {
   }
 
   private async bulk(): Promise<void> {
-    const { random, timeline } = this.world;
+    const { random } = this.world;
     const prefix = `bulk/${random.below(bulkCount)}`;
     const keys = Array.from({ length: bulkSize }, (_, at) => `${prefix}/${at}`);
     // now and then a value that is larger than a page, and than a file of the log
     if (random.below(5) > 0) return this.putAll(keys, random.below(8) === 0 ? random.below(40_000) : 0);
+    return this.removeAll(prefix, keys);
+  }
+
+  private usePrefix(): Promise<void> {
+    const { random } = this.world;
+    const prefix = `few/${random.below(3)}`;
+    const keys = Array.from({ length: 8 }, (_, at) => `${prefix}/${at}`);
+    const what = random.below(5);
+    // against their order, so that records do not lie as keys do
+    if (what < 2) return this.putAll(keys.filter((_, at) => at === 0 || random.below(4) > 0).reverse());
+    return what < 4 ? this.list(prefix, keys, random.below(2) === 0) : this.removeAll(prefix, keys);
+  }
+
+  /** @param keys all that there may be under the prefix */
+  private async list(prefix: string, keys: readonly string[], serializable: boolean): Promise<void> {
+    const operation = this.history.begin(
+      this.name,
+      `get --prefix ${prefix}/${serializable ? " --consistency=s" : ""}`,
+      this.world.timeline.now,
+      [],
+      serializable,
+    );
+    const request = pb.RangeRequest.create({ key: bytes(`${prefix}/`), rangeEnd: bytes(`${prefix}0`), serializable });
+    const answer = await this.call(operation, (server, context) => server.kv.range(request, context));
+    if (answer === undefined) return;
+    operation.revision = answer.header!.revision;
+    const values = new Map(answer.kvs.map(({ key, value }) => [key.toString(), value.toString()]));
+    operation.found = keys.map((key) => ({ key, value: values.get(key) }));
+  }
+
+  private async removeAll(prefix: string, keys: readonly string[]): Promise<void> {
     const gone = (key: string): KeyValue => ({ key, value: undefined });
-    const operation = this.history.begin(this.name, `del --prefix ${prefix}/`, timeline.now, keys.map(gone));
+    const operation = this.history.begin(this.name, `del --prefix ${prefix}/`, this.world.timeline.now, keys.map(gone));
     const request = pb.DeleteRangeRequest.create({ key: bytes(`${prefix}/`), rangeEnd: bytes(`${prefix}0`), prevKv: true });
     const answer = await this.call(operation, (server, context) => server.kv.deleteRange(request, context));
     if (answer === undefined) return;

@@ -53,6 +53,10 @@ export class MemoryBackend implements Backend {
     return Promise.resolve();
   }
 
+  keepTogether(): void {
+    // its commits write nothing
+  }
+
   pending(): number {
     return this.operations;
   }

@@ -2,6 +2,7 @@
  * Answers of watchers as bytes. What differs between the watchers of one event is their id alone: header and events are
  * encoded once for all of them and copied behind each other, so a thousand watchers of one key cost one encoding.
  */
+import { nextTurn } from "../../../ground/platform/next-turn.ts";
 import { WatchResponse } from "../../../ground/proto/gen/etcdserverpb.ts";
 import { type Event, Event_EventType } from "../../../ground/proto/gen/mvccpb.ts";
 import { sizeInt, Writer } from "../../../ground/proto/wire.ts";
@@ -12,6 +13,7 @@ import { headerAt } from "./header.ts";
 const WATCH_ID = 16;
 /** Encoded events that are kept for the next watcher, at most so many bytes. */
 const KEPT_BYTES_MAX = 256 * 1024;
+export const LOOK_UPS_PER_TURN = 1000;
 const NOTHING: Buffer = Buffer.alloc(0);
 
 /** The last list of events seen, and what became of it. */
@@ -55,6 +57,13 @@ export class WatchBytes {
   /** The events as a watcher is told them. */
   told(events: readonly Event[], prevKv: boolean): readonly Event[] {
     return prevKv ? this.kept(events, true).told : events;
+  }
+
+  /** As `told` with earlier values, for more events than can be looked up in one turn of the event loop. */
+  async toldInTurns(events: readonly Event[]): Promise<Event[]> {
+    const told: Event[] = [];
+    for (const event of events) if (told.push(this.previous(event)) % LOOK_UPS_PER_TURN === 0) await nextTurn();
+    return told;
   }
 
   private headOf(revision: number): Buffer {

@@ -10,7 +10,7 @@ import type { Event } from "../../../ground/proto/gen/mvccpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { WatchTimes } from "../metrics/watch-times.ts";
 import { headerAt } from "./header.ts";
-import type { WatchBytes } from "./watch-bytes.ts";
+import { LOOK_UPS_PER_TURN, type WatchBytes } from "./watch-bytes.ts";
 
 /** Watch id of answers that belong to no watcher. */
 const NO_WATCH_ID = -1;
@@ -154,9 +154,17 @@ export class WatchSession {
       watcher.spoke = true;
       if (this.progressFor.size > 0) this.progressFor.delete(watchId);
     }
-    const bytes = this.bytes.encode(watchId, revision, events, watcher.prevKv);
-    if (!watcher.fragment || events.length < 2 || bytes.length < this.fragmentBytesMax) return this.sendBytes(bytes);
-    return this.sendParts(WatchResponse.create({ header: this.header(revision), watchId, events: this.bytes.told(events, watcher.prevKv) as Event[] }));
+    if (!watcher.prevKv || events.length <= LOOK_UPS_PER_TURN) return this.sendEvents(notice, watcher.prevKv, watcher.fragment);
+    return this.bytes.toldInTurns(events).then((told) => {
+      if (this.closed || this.watchers.get(watchId) !== watcher) return undefined;
+      return this.sendEvents({ ...notice, events: told }, false, watcher.fragment);
+    });
+  }
+
+  private sendEvents({ watchId, events, revision }: WatchNotice, prevKv: boolean, fragment: boolean): Promise<void> | undefined {
+    const bytes = this.bytes.encode(watchId, revision, events, prevKv);
+    if (!fragment || events.length < 2 || bytes.length < this.fragmentBytesMax) return this.sendBytes(bytes);
+    return this.sendParts(WatchResponse.create({ header: this.header(revision), watchId, events: this.bytes.told(events, prevKv) as Event[] }));
   }
 
   private async sendParts(response: WatchResponse): Promise<void> {

@@ -1,0 +1,107 @@
+import { setImmediate as turn } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import { Lessor } from "../lease/lessor.ts";
+import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { EMPTY } from "../../ground/proto/wire.ts";
+import type { RangeResult, WriteTransaction } from "./api.ts";
+import { openStore } from "./store.ts";
+import { MemoryBackend } from "./testing/memory-backend.ts";
+
+const KEYS = 7000;
+const LEASE = 7n;
+const all = [Buffer.of(0), Buffer.of(0)] as const;
+const now = { limit: 0, revision: 0, countOnly: false };
+/** in the order of their writing, which is not their own */
+const names = Array.from({ length: KEYS }, (_, at) => `k${(at * 7919) % KEYS}`);
+const sorted = names.toSorted();
+const pairs = sorted.map((name) => `${name}=of ${name}`);
+const show = ({ kvs }: RangeResult): string[] => kvs.map(({ key, value }) => `${key}=${value}`);
+
+async function filled(deletesInTurns = true) {
+  const backend = new MemoryBackend();
+  const leases = new Lessor({ backend, clock: nodeClock, minTtlSeconds: 2 });
+  const store = await openStore({ backend, clock: nodeClock, leases, compactionPauseMs: 0, compactionBatchLimit: 10 * KEYS, deletesInTurns });
+  const write = <T>(changes: (transaction: WriteTransaction) => T): T => {
+    const transaction = store.write();
+    const result = changes(transaction);
+    transaction.end();
+    return result;
+  };
+  leases.grant(LEASE, 60);
+  for (const name of names) write((transaction) => transaction.put(Buffer.from(name), Buffer.from(`of ${name}`), LEASE));
+  return { store, backend, leases, write };
+}
+
+describe("a large range", () => {
+  it("is the same at once and in turns; a small one takes no turn", async () => {
+    expect(show((await filled()).store.range(...all, now))).toEqual(pairs);
+    const { store } = await filled();
+    expect(store.rangeInTurns(...all, { ...now, limit: 500 })).toMatchObject({ count: KEYS });
+    let turned = false;
+    void turn().then(() => (turned = true));
+    expect(show(await store.rangeInTurns(...all, now))).toEqual(pairs);
+    expect(turned).toBe(true);
+  });
+
+  it("is of the revision at which it began, though all is deleted and compacted meanwhile", async () => {
+    const { store, backend, write } = await filled(false);
+    const reading = store.rangeInTurns(...all, now);
+    const compacted = store.compact(write((transaction) => transaction.deleteRange(...all).revision));
+    const found = await reading;
+    expect([found.revision, found.count, show(found)]).toEqual([KEYS + 1, KEYS, pairs]);
+    await compacted;
+    expect([...backend.entries("key")].filter(({ value }) => value.includes("of "))).toEqual([]);
+  });
+
+  it("begins anew when a received database takes the place of its own", async () => {
+    const [{ store }, ahead] = [await filled(), await filled()];
+    ahead.write((transaction) => transaction.put(Buffer.from("z"), Buffer.from("new"), 0n));
+    const reading = store.rangeInTurns(...all, now);
+    await store.restore(ahead.backend);
+    expect(show(await reading)).toEqual([...pairs, "z=new"]);
+  });
+
+  it("ends with the store", async () => {
+    const { store } = await filled();
+    const reading = store.rangeInTurns(...all, now);
+    store.close();
+    await expect(reading).rejects.toThrow("etcdserver: server stopped");
+  });
+});
+
+describe("a large deletion", () => {
+  it.each(["of a range", "of a lease"])("%s is seen by nobody before it is whole, and leaves what it leaves at once", async (kind) => {
+    const remove = ({ store, leases, write }: Awaited<ReturnType<typeof filled>>): number =>
+      kind === "of a lease" ? leases.revoke(LEASE, store) : write((transaction) => transaction.deleteRange(...all).revision);
+    const [slow, quick] = [await filled(), await filled(false)];
+    const { store } = slow;
+    expect([remove(slow), remove(quick), quick.store.revision()]).toEqual([KEYS + 2, KEYS + 2, KEYS + 2]);
+    await turn();
+    // it comes when a part is deleted already
+    const stream = store.watchStream();
+    stream.watch(0, { key: all[0], rangeEnd: all[1], startRevision: 0, noPut: false, noDelete: false });
+    let turns = 0;
+    for (; store.finishing !== undefined; turns++, await turn()) {
+      expect([store.revision(), store.range(...all, { ...now, countOnly: true }).count, show(store.range(...all, now))]).toEqual([KEYS + 1, KEYS, pairs]);
+      expect(stream.take()).toBeUndefined();
+      expect(() => store.write()).toThrow("one write transaction at a time");
+    }
+    expect(turns).toBeGreaterThan(1);
+    expect(store.range(...all, now)).toEqual({ kvs: [], count: 0, revision: KEYS + 2 });
+    expect(stream.take()!.events.map(({ kv }) => `${kv!.key} ${kv!.modRevision}`)).toEqual(sorted.map((name) => `${name} ${KEYS + 2}`));
+    expect(await store.hashKv(0)).toEqual(await quick.store.hashKv(0));
+    expect(names.filter((name) => slow.leases.leaseOf(Buffer.from(name)) !== 0n)).toEqual([]);
+  });
+
+  it("is seen by what follows in its own transaction", async () => {
+    const key = Buffer.from(sorted.at(-1)!);
+    const follow = async <T>(next: (transaction: WriteTransaction) => T): Promise<T> =>
+      (await filled()).write((transaction) => {
+        transaction.deleteRange(...all);
+        return next(transaction);
+      });
+    expect(await follow((transaction) => transaction.range(...all, now).count)).toBe(0);
+    expect(await follow((transaction) => transaction.deleteRange(key, EMPTY).deleted)).toBe(0);
+    expect(await follow((transaction) => transaction.put(key, key, 0n) && transaction.range(...all, now).kvs)).toMatchObject([{ key, version: 1 }]);
+  });
+});

@@ -1,0 +1,64 @@
+/** Requests that a member of ours does in several turns of its event loop, beside a real member of the same cluster, which does them at one go. */
+import { afterEach, describe, expect, it } from "vitest";
+import { Client, connect } from "../../../core/etcd/client/index.ts";
+import { minorOf } from "../../../core/ground/platform/etcd-versions.ts";
+import * as pb from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import { ClusterProcesses } from "../harness/cluster-processes.ts";
+import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
+
+const release = pinnedReleases[0]!;
+const KEYS = 6000;
+const prefix = { key: Buffer.from("/large/"), rangeEnd: Buffer.from("/large0") };
+
+describe(`large requests (${needsRelease(release)})`, () => {
+  let cluster: ClusterProcesses | undefined;
+  let clients: Client[] = [];
+  afterEach(async () => {
+    for (const client of clients) client.close();
+    await cluster?.end();
+  });
+
+  /** @returns the revision with all of them; every other key has the lease */
+  async function fill(client: Client, lease: bigint): Promise<number> {
+    const put = (at: number): pb.RequestOp => {
+      const key = Buffer.from(`/large/${(at * 7919) % KEYS}`);
+      return pb.RequestOp.create({ requestPut: pb.PutRequest.create({ key, value: Buffer.alloc(900, key), lease: at % 2 === 0 ? lease : 0n }) });
+    };
+    const all = Array.from({ length: KEYS / 100 }, (_, part) => client.txn({ success: Array.from({ length: 100 }, (_, at) => put(100 * part + at)) }));
+    return Math.max(...(await Promise.all(all)).map(({ header }) => header!.revision));
+  }
+
+  async function eventsFrom(client: Client, startRevision: number): Promise<Buffer> {
+    const stream = client.watch();
+    await stream.write(pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create({ ...prefix, prevKv: true, startRevision }) }));
+    const told = pb.WatchResponse.create();
+    for await (const { events } of stream.responses) if (told.events.push(...events) >= KEYS) break;
+    return pb.WatchResponse.encode(told);
+  }
+
+  it.skipIf(!isBuilt(release))("are answered alike, are told alike to watchers, and leave the same hash", { timeout: 120_000 }, async () => {
+    cluster = await ClusterProcesses.create();
+    cluster.compatibleWith = minorOf(release.version);
+    await cluster.startNew([false, release.etcd]);
+    clients = cluster.members.map(({ clientUrl }) => new Client(connect(clientUrl)));
+    const ours = clients[0]!;
+    const same = async (ask: (client: Client) => Promise<Buffer>): Promise<void> => {
+      const [own, real] = await Promise.all(clients.map(ask));
+      expect([own!.length > KEYS * 800, own!.equals(real!)]).toEqual([true, true]);
+    };
+    const sameRange = (request: Partial<pb.RangeRequest>): Promise<void> =>
+      same(async (client) => pb.RangeResponse.encode({ ...(await client.range({ ...prefix, ...request })), header: undefined }));
+
+    const { ID } = await ours.leaseGrant({ TTL: 600 });
+    const revision = await fill(ours, ID);
+    await sameRange({});
+    await sameRange({ limit: KEYS - 1, sortOrder: pb.RangeRequest_SortOrder.DESCEND, sortTarget: pb.RangeRequest_SortTarget.VALUE });
+    const watched = same((client) => eventsFrom(client, revision + 1));
+    expect((await ours.leaseRevoke({ ID })).header).toMatchObject({ revision: revision + 1 });
+    expect(await ours.deleteRange(prefix)).toMatchObject({ deleted: KEYS / 2, header: { revision: revision + 2 } });
+    await watched;
+    await sameRange({ revision });
+    const [own, real] = await Promise.all(clients.map((client) => client.hashKv({ revision: revision + 2 })));
+    expect(own!.hash).toBe(real!.hash);
+  });
+});
