@@ -1,13 +1,5 @@
 /** Reads POSIX extended regular expressions, with gawk's \s \S \w \W \y \< \>. */
-
-export type Node =
-  /** one character that this part of a JavaScript expression lets through */
-  | { readonly kind: "one"; readonly source: string }
-  /** a place, and no character */
-  | { readonly kind: "edge"; readonly source: string }
-  | { readonly kind: "sequence" | "choice"; readonly parts: readonly Node[] }
-  | { readonly kind: "repeat"; readonly of: Node; readonly min: number; readonly max: number }
-  | { readonly kind: "group"; readonly of: Node };
+import type { Node } from "../text/tree.ts";
 
 export class PatternFault extends Error {}
 

@@ -1,4 +1,5 @@
 /** awk, as POSIX describes it, with mawk's messages and what scripts use of gawk's functions. */
+import { ExpressionError } from "../text/expression-error.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { readCommandLine } from "./command-line.ts";
 import { PatternFault } from "./expression-syntax.ts";
@@ -19,7 +20,7 @@ export const awk: Program = async (io) => {
   } catch (error) {
     if (error instanceof Interrupted) return INTERRUPTED;
     if (error instanceof RangeError) return refuse(io, "out of memory");
-    if (!(error instanceof Fault || error instanceof SyntaxFault || error instanceof PatternFault)) throw error;
+    if (!(error instanceof Fault || error instanceof SyntaxFault || error instanceof PatternFault || error instanceof ExpressionError)) throw error;
     return refuse(io, error.message);
   }
 };

@@ -48,6 +48,8 @@ describe("a pattern", () => {
       expect(new Pattern(source).test(`${long}!`), source).toBe(false);
     }
     expect(found("(a+)+b", `x${long}b`)).toBe(`${long}b`);
+    const pairs = `${"ab".repeat(40)}a`;
+    expect(new Pattern("(a|.b|.?b)+c|(.*)a").groups(pairs, 0, pairs.length)).toEqual([pairs, "", pairs.slice(0, -1)]);
   });
 
   it("gives what its groups hold", () => {

@@ -2,11 +2,10 @@
  * Regular expressions as POSIX means them: of all matches that begin first, the longest. JavaScript's engine finds whether and where one
  * begins, but takes the first alternative that fits; where this may be a shorter one, the end is looked for anew.
  */
+import { AllWays, partsOf } from "../text/all-ways.ts";
 import { isAmbiguous } from "../text/ambiguity.ts";
-import { Ends } from "../text/ends.ts";
-import type { Node as Tree } from "../text/tree.ts";
-import { afterCharacter } from "./characters.ts";
-import { type Node, readExpression } from "./expression-syntax.ts";
+import type { Node } from "../text/tree.ts";
+import { readExpression } from "./expression-syntax.ts";
 
 export class Pattern {
   /** where the last match that `find` found ends */
@@ -17,22 +16,24 @@ export class Pattern {
   private choices: readonly RegExp[] | undefined;
   private grouper: RegExp | undefined;
   private readonly exact: boolean;
-  /** the engine could take for ever: ends are looked for here instead */
+  /** the engine could take for ever */
   private readonly ambiguous: boolean;
-  private readonly ends: Ends;
+  private allWays: AllWays | undefined;
 
   constructor(source: string) {
     this.node = readExpression(source);
     this.tester = new RegExp(sourceOf(this.node, false), "u");
     this.exact = !mayFallShort(this.node);
-    const tree = plain(this.node);
-    this.ambiguous = isAmbiguous(tree);
-    this.ends = new Ends(tree, "u");
+    this.ambiguous = isAmbiguous(this.node);
+  }
+
+  private get ways(): AllWays {
+    return (this.allWays ??= new AllWays(this.node, "u"));
   }
 
   test(text: string): boolean {
     if (!this.ambiguous) return this.tester.test(text);
-    return this.ends.isIn(text);
+    return this.ways.find(text, 0) !== undefined;
   }
 
   /** Where the first match at or after `from` begins; -1: there is none. */
@@ -55,22 +56,18 @@ export class Pattern {
       choice.lastIndex = start;
       if (choice.test(text)) end = Math.max(end, choice.lastIndex);
     }
-    return end < 0 ? (this.ends.from(start, text) ?? start) : end;
+    return end < 0 ? (this.ways.find(text, start, true)?.[1] ?? start) : end;
   }
 
   private search(text: string, from: number): number {
-    if (from === 0 && !this.test(text)) return -1;
-    for (let start = from; start <= text.length; start = afterCharacter(text, start)) {
-      const end = this.ends.from(start, text);
-      if (end === undefined) continue;
-      this.end = end;
-      return start;
-    }
-    return -1;
+    const [start = -1, end = 0] = this.ways.find(text, from) ?? [];
+    this.end = end;
+    return start;
   }
 
   /** What the groups of the match from `start` to `end` hold, with the whole match first. */
   groups(text: string, start: number, end: number): readonly string[] {
+    if (this.ambiguous) return partsOf(text, this.ways.find(text, start, true) ?? []).map((group) => group ?? "");
     this.grouper ??= new RegExp(`^(?:${sourceOf(this.node, true)})$`, "u");
     const match = text.slice(start, end);
     const found = this.grouper.exec(match) ?? [];
@@ -102,22 +99,6 @@ function mayFallShort(node: Node): boolean {
   if (node.kind === "sequence") return node.parts.some(mayFallShort);
   if (node.kind === "group") return mayFallShort(node.of);
   return node.kind === "repeat" && (node.of.kind !== "one" || mayFallShort(node.of));
-}
-
-/** The same without its groups, which only matter for what they held. */
-function plain(node: Node): Tree {
-  switch (node.kind) {
-    case "group":
-      return plain(node.of);
-    case "repeat":
-      return { ...node, of: plain(node.of) };
-    case "sequence":
-    case "choice":
-      return { kind: node.kind, parts: node.parts.map(plain) };
-    case "one":
-    case "edge":
-      return node;
-  }
 }
 
 const PATTERNS_MAX = 500;

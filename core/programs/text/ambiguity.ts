@@ -18,18 +18,19 @@ interface Ends {
 
 const NOTHING: Ends = { empty: true, first: [], last: [] };
 
-/** More states than this are not looked into: the work grows with their fourth power. */
-const STATES_MAX = 24;
+/** With more states than this it is taken for one, and not looked into: the work grows with their fourth power. */
+const STATES_MAX = 100;
 
-export function isAmbiguous(node: Node): boolean {
+/** @param ignoresCase then `(a|A)*` is one too */
+export function isAmbiguous(node: Node, ignoresCase = false): boolean {
   if (!loops(node, false)) return false;
   const automaton: Automaton = { sources: [], next: [] };
   build(node, automaton);
   const { next, sources } = automaton;
-  if (sources.length > STATES_MAX) return false;
+  if (sources.length > STATES_MAX) return true;
   const samples = Array.from({ length: 0xa0 }, (_, code) => String.fromCharCode(code)).concat("é", "日");
   const sets = sources.map((source) => {
-    const pattern = new RegExp(`^${source}$`, "u");
+    const pattern = new RegExp(`^${source}$`, ignoresCase ? "iu" : "u");
     return new Set(samples.filter((char) => pattern.test(char)));
   });
   const meet = sets.map((one) => sets.map((other) => [...one].some((char) => other.has(char))));
@@ -38,6 +39,7 @@ export function isAmbiguous(node: Node): boolean {
 
 /** Whether something that repeats holds a choice or something else that repeats. */
 function loops(node: Node, within: boolean): boolean {
+  if (node.kind === "group") return loops(node.of, within);
   if (node.kind === "repeat") return within || loops(node.of, node.max > 1);
   if (node.kind === "choice" && within) return true;
   return (node.kind === "sequence" || node.kind === "choice") && node.parts.some((part) => loops(part, within));
@@ -55,6 +57,8 @@ function build(node: Node, automaton: Automaton): Ends {
     }
     case "edge":
       return NOTHING;
+    case "group":
+      return build(node.of, automaton);
     case "choice": {
       const parts = node.parts.map((part) => build(part, automaton));
       return { empty: parts.some(({ empty }) => empty), first: parts.flatMap(({ first }) => first), last: parts.flatMap(({ last }) => last) };
@@ -79,7 +83,7 @@ function build(node: Node, automaton: Automaton): Ends {
 
 /** Walks two readers from `state` over the same text, and looks whether they meet there again after they have parted. */
 function returnsTwice(state: number, next: readonly (readonly number[])[], meet: readonly (readonly boolean[])[]): boolean {
-  const seen = new Set<string>();
+  const seen = new Set<number>();
   const waiting: [one: number, other: number, parted: boolean][] = [[state, state, false]];
   for (let pair = waiting.pop(); pair !== undefined; pair = waiting.pop()) {
     const [one, other, parted] = pair;
@@ -88,7 +92,7 @@ function returnsTwice(state: number, next: readonly (readonly number[])[], meet:
         if (!meet[left]![right]!) continue;
         const apart = parted || left !== right || (one === other && way !== otherWay);
         if (apart && left === state && right === state) return true;
-        const name = `${left} ${right} ${apart}`;
+        const name = 2 * (left * next.length + right) + Number(apart);
         if (!seen.has(name)) waiting.push([left, right, apart]);
         seen.add(name);
       }

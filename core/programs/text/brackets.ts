@@ -60,7 +60,5 @@ export function readBracket(text: string, start: number, alphabet: Alphabet, esc
     }
   }
   if (at >= text.length) throw new ExpressionError(UNMATCHED);
-  const inside = text.slice(start, at);
-  if (/^:[^-]+:$/.test(inside)) throw new ExpressionError("character class syntax is [[:space:]], not [:space:]", true);
   return { source: isNegated ? noneOf(members, alphabet) : `[${members}]`, end: at + 1 };
 }

@@ -1,7 +1,8 @@
 /** An expression that finds what POSIX means: of all matches that begin first, the longest. */
+import { AllWays, partsOf } from "./all-ways.ts";
 import { isAmbiguous } from "./ambiguity.ts";
-import { Ends } from "./ends.ts";
 import { ExpressionError } from "./expression-error.ts";
+import { translate } from "./regular-expressions.ts";
 import { treeOf } from "./tree.ts";
 
 export interface Source {
@@ -22,7 +23,7 @@ class Side {
   private scanner: RegExp | undefined;
   private readonly longer = new Map<string, RegExp>();
   /** for an expression on which the engine could work for ever, such as `(a+)+b` */
-  private readonly ends: Ends | undefined;
+  private readonly ways: AllWays | undefined;
 
   constructor(
     private readonly from: Source,
@@ -30,57 +31,48 @@ class Side {
   ) {
     this.tester = this.made(from.source, "");
     const tree = REPEATED_GROUP.test(from.source) ? treeOf(from.source) : undefined;
-    if (tree !== undefined && isAmbiguous(tree)) this.ends = new Ends(tree, `${from.flags}${wide ? "u" : ""}`);
+    if (tree !== undefined && isAmbiguous(tree, from.flags.includes("i"))) this.ways = new AllWays(tree, `${from.flags}${wide ? "u" : ""}`);
   }
 
   test(text: string): boolean {
-    return this.ends?.isIn(text) ?? this.tester.test(text);
+    return this.ways === undefined ? this.tester.test(text) : this.ways.find(text, 0) !== undefined;
   }
 
   /** Where, in a text of many lines, the next match may begin. */
   scan(text: string, from: number): number {
-    if (this.ends !== undefined) return from;
+    if (this.ways !== undefined) return from;
     this.scanner ??= this.made(this.from.source, "gm");
     this.scanner.lastIndex = from;
     return this.scanner.exec(text)?.index ?? Number.POSITIVE_INFINITY;
   }
 
   find(text: string, from: number): RegExpExecArray | null {
-    if (this.ends !== undefined) return this.search(this.ends, text, from);
+    if (this.ways !== undefined) {
+      const bounds = this.ways.find(text, from);
+      return bounds === undefined ? null : (Object.assign(partsOf(text, bounds), { index: bounds[0]!, input: text }) as RegExpExecArray);
+    }
     this.finder ??= this.made(this.from.source, "g");
     this.finder.lastIndex = from;
     let best = this.finder.exec(text);
     while (best !== null && this.from.mayFallShort) {
       const end = best.index + best[0].length;
       if (end === text.length) break;
-      const next = this.reaching(text, best.index, end, 1);
+      const next = this.reaching(text, best.index, end);
       if (next === null) break;
       best = next;
     }
     return best;
   }
 
-  private search(ends: Ends, text: string, from: number): RegExpExecArray | null {
-    if (from === 0 && !ends.isIn(text)) return null;
-    for (let start = from; start <= text.length; start++) {
-      const end = ends.from(start, text);
-      // for what its groups hold
-      if (end !== undefined) return this.reaching(text, start, end, 0);
-    }
-    return null;
-  }
-
   /**
-   * A match from `start` that goes at least `beyond` characters past `end`. The engine has to count characters to know where it is: those that are
+   * A match from `start` that goes past `end`. The engine has to count characters to know where it is: those that are
    * left, or those that it has matched, whichever are fewer. A line of JSON has megabytes.
    */
-  private reaching(text: string, start: number, end: number, beyond: number): RegExpExecArray | null {
+  private reaching(text: string, start: number, end: number): RegExpExecArray | null {
     const byRest = text.length - end <= end - start;
     // one character stays before it, for the edges of words and lines
     const cut = byRest ? 0 : Math.max(0, start - 2);
-    const pattern = this.followedBy(
-      byRest ? `(?![^]{${this.lengthOf(text.slice(end)) + 1 - beyond}})` : `(?<=[^]{${this.lengthOf(text.slice(cut, end)) + beyond}})`,
-    );
+    const pattern = this.followedBy(byRest ? `(?![^]{${this.lengthOf(text.slice(end))}})` : `(?<=[^]{${this.lengthOf(text.slice(cut, end)) + 1}})`);
     pattern.lastIndex = start - cut;
     const found = pattern.exec(text.slice(cut));
     if (found !== null) found.index += cut;
@@ -156,4 +148,19 @@ export class Expression {
     }
     return this.lastIsWide ? (this.wide ??= new Side(this.wideSource, true)) : this.narrow;
   }
+}
+
+export interface Wanted {
+  readonly extended: boolean;
+  readonly ignoresCase?: boolean;
+  /** where it has to match; default: anywhere */
+  readonly at?: "start" | "all";
+}
+
+/** As the programs read it that leave this to the C library. @throws ExpressionError */
+export function posixExpression(text: string, { extended, ignoresCase = false, at }: Wanted): Expression {
+  return new Expression((wide) => {
+    const { source, mayFallShort } = translate(text, { extended, ofSed: false, ofLibrary: true }, wide);
+    return { source: at === undefined ? source : `^(?:${source})${at === "all" ? "$" : ""}`, flags: ignoresCase ? "i" : "", mayFallShort };
+  });
 }

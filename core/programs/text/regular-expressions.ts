@@ -8,6 +8,8 @@ export interface Syntax {
   readonly extended: boolean;
   /** sed: `\n` and its like count, and a repetition of nothing is an error; grep only warns of it */
   readonly ofSed: boolean;
+  /** as the C library reads it for bash, `expr` and others, without what grep and sed forgive or add */
+  readonly ofLibrary?: boolean;
   /** the text is one line, which holds no line break */
   readonly oneLine?: boolean;
   /** what ends a line, where `^` and `$` stand at every line and not only at the ends of the text */
@@ -47,6 +49,8 @@ class Translator {
 
   private readonly text: string;
   private readonly alphabet: Alphabet;
+  /** an odd repetition is an error */
+  private readonly strict: boolean;
 
   constructor(
     text: string,
@@ -54,6 +58,7 @@ class Translator {
     private readonly wide: boolean,
   ) {
     this.alphabet = { wide, oneLine: syntax.oneLine === true };
+    this.strict = syntax.ofSed || (syntax.extended && syntax.ofLibrary === true);
     this.text = syntax.ofSed ? withoutNumbers(text) : text;
   }
 
@@ -96,6 +101,8 @@ class Translator {
         return this.add(noneOf("", this.alphabet));
       case "[": {
         const { source, end } = readBracket(this.text, this.at, this.alphabet, this.syntax.ofSed);
+        if (this.syntax.ofLibrary !== true && /^:[^-]+:$/.test(this.text.slice(this.at, end - 1)))
+          throw new ExpressionError("character class syntax is [[:space:]], not [:space:]", true);
         this.at = end;
         return this.add(source);
       }
@@ -144,7 +151,7 @@ class Translator {
     const { extended, ofSed } = this.syntax;
     if (this.atom === undefined) {
       if (!extended && operator.length === 1) return this.add(`\\${operator}`);
-      if (ofSed) throw new ExpressionError("Invalid preceding regular expression");
+      if (this.strict) throw new ExpressionError("Invalid preceding regular expression");
       this.warnings.push(`${operator.startsWith("{") ? "{...}" : operator} at start of expression`);
       return;
     }
@@ -156,15 +163,15 @@ class Translator {
   }
 
   private interval(): void {
-    const { extended, ofSed } = this.syntax;
+    const { extended } = this.syntax;
     const rest = this.text.slice(this.at);
     const close = extended ? "}" : "\\}";
     const [whole, least = "", comma = "", most = ""] = (extended ? /^(\d*)(,?)(\d*)\}/ : /^(\d*)(,?)(\d*)\\\}/).exec(rest) ?? [];
-    if (this.atom === undefined && !extended && !ofSed) return this.add("\\{");
+    if (this.atom === undefined && !extended && !this.strict) return this.add("\\{");
     // grep wants a brace there, and does not count it as found
-    if (extended && !ofSed && this.atom === undefined && whole === undefined) return this.place("(?<=\\{)");
+    if (extended && !this.strict && this.atom === undefined && whole === undefined) return this.place("(?<=\\{)");
     if (whole === undefined || least + comma === "") {
-      if (extended && !ofSed && whole === undefined) return this.add("\\{");
+      if (extended && !this.strict && whole === undefined) return this.add("\\{");
       if (this.atom === undefined) throw new ExpressionError("Invalid preceding regular expression");
       throw new ExpressionError(rest.includes(close) ? "Invalid content of \\{\\}" : "Unmatched \\{");
     }

@@ -6,7 +6,8 @@ export type Node =
   /** a place, and no character */
   | { readonly kind: "edge"; readonly source: string }
   | { readonly kind: "sequence" | "choice"; readonly parts: readonly Node[] }
-  | { readonly kind: "repeat"; readonly of: Node; readonly min: number; readonly max: number };
+  | { readonly kind: "repeat"; readonly of: Node; readonly min: number; readonly max: number }
+  | { readonly kind: "group"; readonly of: Node };
 
 const REPEAT = /[*+?]|\{(\d+)(?:(,)(\d*))?\}/y;
 const ONE = /\[(?:\\.|[^\]\\])*\]|\\u[0-9a-f]{4}|\\[^]|[^]/uy;
@@ -57,9 +58,11 @@ class TreeReader {
       if (this.choice() === undefined || !this.skip(")")) return undefined;
       return { kind: "edge", source: this.source.slice(start, this.at) };
     }
-    if (this.skip("(?:") || this.skip("(")) {
+    const holds = !this.skip("(?:");
+    if (!holds || this.skip("(")) {
       const inner = this.choice();
-      return this.skip(")") ? inner : undefined;
+      if (inner === undefined || !this.skip(")")) return undefined;
+      return holds ? { kind: "group", of: inner } : inner;
     }
     const [source = ""] = this.take(ONE) ?? [];
     // what a group held is not in the tree

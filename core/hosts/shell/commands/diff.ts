@@ -4,10 +4,10 @@ import { shownName } from "../../../ground/platform/node/file-names.ts";
 import { diffArrays } from "diff";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import { bytesOf, textOf } from "../../../programs/text/bytes.ts";
-import { ExpressionError } from "../../../programs/text/expression-error.ts";
-import { translate } from "../../../programs/text/regular-expressions.ts";
+import type { Expression } from "../../../programs/text/expression.ts";
 import { sameBytes } from "./cmp.ts";
 import type { Commands } from "./command.ts";
+import { expressionOf } from "./expression-of.ts";
 import { patternOf } from "./find/file.ts";
 import { isFolder, statOf } from "./own-path.ts";
 import { Columns } from "./side-by-side.ts";
@@ -153,18 +153,10 @@ function sideBySide(call: Tool, a: Text, b: Text, all: readonly Change[]): strin
   return text;
 }
 
-function basicExpression(text: string): RegExp {
-  try {
-    return new RegExp(translate(text, { extended: false, ofSed: false, oneLine: true }, false).source);
-  } catch (error) {
-    throw error instanceof ExpressionError ? new Refusal(`${text}: ${error.message}`) : error;
-  }
-}
-
 class Comparison {
   private readonly context: number | undefined;
   private readonly excluded: readonly RegExp[];
-  private readonly ignored: readonly RegExp[];
+  private readonly ignored: readonly Expression[];
 
   constructor(private readonly call: Tool) {
     const context = call.value("U") ?? call.value("C");
@@ -172,7 +164,7 @@ class Comparison {
     if (!/^[1-9]\d*$/.test(call.value("W") ?? "1")) throw new Refusal(`invalid width '${call.value("W")!}'`, true);
     this.context = context !== undefined ? Number(context) : call.has("u") || call.has("c") ? 3 : undefined;
     this.excluded = call.values("x").map((one) => patternOf(one, ""));
-    this.ignored = call.values("I").map(basicExpression);
+    this.ignored = call.values("I").map((text) => expressionOf(text, { extended: false }, `${text}: `));
   }
 
   async run(): Promise<number> {

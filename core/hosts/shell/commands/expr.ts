@@ -1,29 +1,14 @@
 /** expr: sums, comparisons and pieces of words, as old scripts ask for them. */
 import type { Commands, ShellCommand } from "./command.ts";
+import { expressionOf } from "./expression-of.ts";
 import { Refusal } from "../../../programs/text/getopt.ts";
 
 const INTEGER = /^-?\d+$/;
 const isTrue = (value: string): boolean => value !== "" && !/^-?0+$/.test(value);
 
-/** A basic regular expression, which has groups and repetitions behind a backslash. */
-function basic(pattern: string): RegExp {
-  const source = pattern.replace(/\[\^?\]?[^\]]*\]|\\([\s\S])|[+?(){}|]/g, (whole, escaped?: string) => {
-    if (whole.startsWith("["))
-      return whole
-        .replace(/\\/g, "\\\\")
-        .replace(
-          /\[:(\w+):\]?/g,
-          (_, name: string) => ({ digit: "0-9", alpha: "A-Za-z", alnum: "A-Za-z0-9", space: "\\s", upper: "A-Z", lower: "a-z" })[name] ?? "",
-        );
-    if (escaped === undefined) return `\\${whole}`;
-    return /[(){}|+?]/.test(escaped) ? escaped : whole;
-  });
-  return new RegExp(`^(?:${source.replace(/^\^/, "").replace(/^\*/, "\\*")})`, "s");
-}
-
 function matched(text: string, pattern: string): string {
-  const found = basic(pattern).exec(text);
-  const grouped = /\\\(/.test(pattern);
+  const found = expressionOf(pattern, { extended: false, at: "start" }).find(text, 0);
+  const grouped = found === null ? /\\\(/.test(pattern) : found.length > 1;
   return grouped ? (found?.[1] ?? "") : String(found === null ? 0 : [...found[0]].length);
 }
 

@@ -1,7 +1,9 @@
 /** nl, tac, rev, paste and shuf: lines in another shape or order. */
 import { randomInt } from "node:crypto";
 import { largest } from "../../../ground/platform/long-lists.ts";
+import { textOf } from "../../../programs/text/bytes.ts";
 import type { Commands } from "./command.ts";
+import { expressionOf } from "./expression-of.ts";
 import { writeMade } from "./made.ts";
 import { linesOf, Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
@@ -32,9 +34,12 @@ async function nl(call: Tool): Promise<void> {
   if (!/^(ln|rn|rz)$/.test(format)) throw new Refusal(`invalid line numbering format: ‘${format}’`, true);
   const shown = (number: number): string => (format === "ln" ? String(number).padEnd(width) : String(number).padStart(width, format === "rz" ? "0" : " "));
   let [number, part, empty] = [start, 2, 0];
+  const patterns = new Map(
+    Object.values(styles).flatMap((style) => (style.startsWith("p") ? [[style, expressionOf(style.slice(1), { extended: false })]] : [])),
+  );
   const isNumbered = (line: string): boolean => {
     const style = styles[part]!;
-    if (style.startsWith("p")) return new RegExp(style.slice(1)).test(line);
+    if (style.startsWith("p")) return patterns.get(style)!.test(textOf(Buffer.from(line, "latin1")));
     empty = line === "" ? empty + 1 : 0;
     return style === "a" ? line !== "" || empty % blanks === 0 : style === "t" && line !== "";
   };

@@ -4,6 +4,7 @@ import { allProcesses } from "../process-list.ts";
 import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProcessRow } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
+import { expressionOf } from "./expression-of.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { signalOf } from "../language/signals.ts";
 
@@ -31,12 +32,7 @@ function matching(call: Tool): ProcessRow[] {
   const [[text], user, file] = [call.words, call.value("u"), call.value("F")];
   const pid = file === undefined ? undefined : pidIn(call, file);
   if (text === undefined && user === undefined && pid === undefined) throw new Refusal("no matching criteria specified");
-  let pattern: RegExp;
-  try {
-    pattern = new RegExp(call.has("x") ? `^(?:${text})$` : (text ?? ""), call.has("i") ? "i" : "");
-  } catch {
-    throw new Refusal("regex error: Invalid regular expression");
-  }
+  const pattern = expressionOf(text ?? "", { extended: true, ignoresCase: call.has("i"), ...(call.has("x") && { at: "all" }) }, "regex error: ");
   const rows = candidates(call.shell)
     .filter((row) => pid === undefined || row.pid === pid)
     .filter((row) => pattern.test(call.has("f") ? row.command : programName(row)) && (user === undefined || row.user === call.accounts.user(user)?.name))

@@ -1,6 +1,8 @@
 /** split and csplit: one file made into several. */
 import { fileError } from "../../../ground/platform/system-words.ts";
+import { textOf } from "../../../programs/text/bytes.ts";
 import type { Commands } from "./command.ts";
+import { expressionOf } from "./expression-of.ts";
 import { writeMade } from "./made.ts";
 import { bytesOf } from "./sizes.ts";
 import { linesOf, Refusal, type Tool, tool } from "./tool.ts";
@@ -121,8 +123,8 @@ async function csplit(call: Tool): Promise<void> {
       put(Number(pattern) - 1);
       return true;
     }
-    const expression = new RegExp(source!);
-    const found = lines.findIndex((line, at) => at >= from + (from > 0 ? 1 : 0) && expression.test(line.slice(0, -1)));
+    const expression = expressionOf(source!, { extended: false }, `‘${pattern.replaceAll("\\", "\\\\")}’: invalid regular expression: `);
+    const found = lines.findIndex((line, at) => at >= from + (from > 0 ? 1 : 0) && expression.test(textOf(Buffer.from(line.slice(0, -1), "latin1"))));
     if (found < 0) return false;
     if (mark === "%") from = found + Number(offset ?? 0);
     else put(found + Number(offset ?? 0));

@@ -23,7 +23,7 @@ import { ScratchFiles } from "./scratch-files.ts";
 import type { Shell } from "./shell.ts";
 import { Substitutions } from "./substitutions.ts";
 import { documentOf, type Source } from "./syntax.ts";
-import { holds } from "./test-command.ts";
+import { test } from "./test-command.ts";
 import { computed } from "./computed.ts";
 import { list, background } from "./pipelines.ts";
 import { simple, called } from "./simple-commands.ts";
@@ -233,7 +233,7 @@ export class Evaluator implements BlockRunner {
         return runBlock(node, this);
       case "TestCommand":
         shell.begin(node);
-        shell.status = (await holds(node.expression, this)) ? 0 : 1;
+        shell.status = await test(node.expression, this);
         return undefined;
       case "ArithmeticCommand":
         shell.begin(node);

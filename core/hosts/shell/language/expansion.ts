@@ -12,6 +12,7 @@ import { declaredValue } from "./quote.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf, indexIn, wordOf } from "./syntax.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
+import { type RegularPiece, regularOf } from "./regular.ts";
 
 /** What the evaluator does for words. */
 export interface Substitutions {
@@ -94,13 +95,14 @@ export class Expander {
     return pattern.replace(/(?<!\\)([@!+])\(/g, "\\$1\\(").replace(/(?<!\\)([?*])\(/g, "$1\\(");
   }
 
-  /** A regular expression: what is quoted stands for itself, and what a backslash is in front of keeps it. */
+  /** A regular expression: what is quoted, by a backslash too, stands for itself. */
   async regular(word: Word): Promise<string> {
     const parts = word.parts ?? [{ type: "Literal", text: word.text, value: word.value, pos: 0, end: 0 } as const];
-    let source = "";
+    const pieces: RegularPiece[] = [];
     for (const part of parts) {
       if (part.type === "Literal" || part.type === "Glob" || part.type === "ExtendedGlob" || part.type === "BraceExpansion") {
-        source += part.text;
+        for (const [text, escaped] of part.text.replaceAll("\\\n", "").matchAll(/\\(.)|./gsu))
+          pieces.push({ text: escaped ?? text, quoted: escaped !== undefined });
         continue;
       }
       const fields = new Fields(undefined);
@@ -109,9 +111,9 @@ export class Expander {
         .finished()
         .map((field) => field.text)
         .join(" ");
-      source += /Quoted$|^LocaleString$/.test(part.type) ? text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&") : text;
+      pieces.push({ text, quoted: /Quoted$|^LocaleString$/.test(part.type) });
     }
-    return source;
+    return regularOf(pieces);
   }
 
   /** Of a here-document, and of anything else in which quotes are characters. */

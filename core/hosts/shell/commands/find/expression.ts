@@ -1,6 +1,8 @@
 /** find's expression: tests and actions, joined by `-o`, `!` and brackets, as GNU's findutils read them. */
+import { ExpressionError } from "../../../../programs/text/expression-error.ts";
 import { timeOf } from "../date.ts";
-import { expressionOf, type Found, kindOf, modeOf, nameOf, patternOf } from "./file.ts";
+import { type Found, kindOf, modeOf, nameOf, patternOf } from "./file.ts";
+import { regexOf, regexTypes } from "./regex.ts";
 import type { Accounts, Database } from "../../accounts.ts";
 import type { FileInfo } from "../../host-file-system.ts";
 
@@ -62,7 +64,8 @@ function compared(text: string, predicate: string): (value: number) => boolean {
 
 export async function readExpression(words: readonly string[], actions: Actions): Promise<Expression> {
   let at = 0;
-  let [least, most, depthFirst, acts, extended, daily] = [0, Number.POSITIVE_INFINITY, false, false, false, false];
+  let [least, most, depthFirst, acts, daily] = [0, Number.POSITIVE_INFINITY, false, false, false];
+  let regexType = "emacs";
 
   const argument = (predicate: string): string => {
     const word = words[at++];
@@ -120,8 +123,13 @@ export async function readExpression(words: readonly string[], actions: Actions)
       }
       case "-regex":
       case "-iregex": {
-        const pattern = expressionOf(argument(predicate), extended, predicate === "-iregex" ? "i" : "");
-        return ({ path }) => pattern.test(path);
+        const text = argument(predicate);
+        try {
+          const pattern = regexOf(text, regexType, predicate === "-iregex");
+          return ({ path }) => pattern.test(path);
+        } catch (error) {
+          throw error instanceof ExpressionError ? new FindError(`failed to compile regular expression '${text}': ${error.message}`) : error;
+        }
       }
       case "-type":
       case "-xtype": {
@@ -233,7 +241,9 @@ export async function readExpression(words: readonly string[], actions: Actions)
       case "-noleaf":
         return () => true;
       case "-regextype":
-        extended = !/^(emacs|findutils-default)$/.test(argument(predicate));
+        regexType = argument(predicate);
+        if (!regexTypes.has(regexType))
+          throw new FindError(`Unknown regular expression type ‘${regexType}’; valid types are ${[...regexTypes.keys()].map((one) => `‘${one}’`).join(", ")}.`);
         return () => true;
       case "-print":
         return action(({ path }) => (actions.print(`${path}\n`), true));

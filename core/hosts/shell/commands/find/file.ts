@@ -38,12 +38,6 @@ export function patternOf(glob: string, flags: string): RegExp {
   return new RegExp(`^${source}$`, flags);
 }
 
-/** Emacs's expressions, which find takes unless it is told otherwise, have groups and alternatives behind a backslash. */
-export function expressionOf(text: string, extended: boolean, flags: string): RegExp {
-  const source = extended ? text : text.replace(/\\([(){}|])|[(){}|]/g, (whole, special?: string) => special ?? `\\${whole}`);
-  return new RegExp(`^(?:${source})$`, flags);
-}
-
 const BITS: Readonly<Record<string, number>> = { r: 4, w: 2, x: 1 };
 const SHIFTS: Readonly<Record<string, number>> = { u: 6, g: 3, o: 0 };
 

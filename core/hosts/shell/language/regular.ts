@@ -1,0 +1,16 @@
+/** What stands behind `=~`, as the C library gets it. */
+
+export interface RegularPiece {
+  readonly text: string;
+  readonly quoted: boolean;
+}
+
+/** What is quoted stands for itself. Between brackets a backslash would be one more member, so there the quotes just go. */
+export function regularOf(pieces: readonly RegularPiece[]): string {
+  const text = pieces.map((piece) => piece.text).join("");
+  const shape = pieces.map((piece) => (piece.quoted ? "\0".repeat(piece.text.length) : piece.text)).join("");
+  return shape.replace(/\\.|\[\^?\]?(?:\[([:.=]).*?\1\]|[^\]])*\]|(\0+)/gs, (whole, _, quoted: string | undefined, at: number) => {
+    const own = text.slice(at, at + whole.length);
+    return quoted === undefined ? own : own.replace(/[\\^$.*+?()[{|]/g, "\\$&");
+  });
+}
