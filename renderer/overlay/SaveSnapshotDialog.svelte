@@ -1,6 +1,7 @@
 <!-- Saves a snapshot of one member, as etcdctl does. -->
 <script lang="ts">
   import { untrack } from "svelte";
+  import { bestSource, cautionOf } from "../derive/snapshot-source.ts";
   import Dialog from "../parts/Dialog.svelte";
   import { lab, preferences, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
@@ -9,7 +10,10 @@
   const t = text.snapshots;
   /** a name that is new: the time of day is in it */
   const stamp = new Date().toTimeString().slice(0, 8).replaceAll(":", "");
-  let host = $state(untrack(() => lab.standing?.leader?.host ?? lab.members.find((one) => one.process === "running")?.host ?? lab.members[0]?.host ?? ""));
+  const leader = $derived(lab.standing?.leader ?? null);
+  let host = $state(untrack(() => bestSource(lab.members, leader)?.host ?? ""));
+  const member = $derived(lab.members.find((one) => one.host === host));
+  const caution = $derived(member === undefined ? "" : cautionOf(member, lab.members, leader));
   let path = $state(`/opt/snapshot-${stamp}.db`);
   let failure = $state("");
   let underWay = $state(false);
@@ -34,13 +38,13 @@
 <Dialog title={t.saveTitle} {onclose}>
   <form onsubmit={save}>
     <label>{t.saveHost}
-      <select class="field" bind:value={host} data-testid="snapshot-host">{#each lab.members as member (member.host)}<option>{member.host}</option>{/each}</select>
+      <select class="field" bind:value={host} onchange={() => (failure = "")} data-testid="snapshot-host">{#each lab.members as member (member.host)}<option>{member.host}</option>{/each}</select>
     </label>
     <label>{t.savePath}<input class="field mono" bind:value={path} autocomplete="off" spellcheck="false" data-testid="snapshot-path" /></label>
-    <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">{failure === "" ? t.saveHint : failure}</p>
+    <p class="small {failure !== '' ? 'bad' : caution !== '' ? 'warn' : 'muted'}" role="status">{failure || caution || t.saveHint}</p>
     <footer>
       <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
-      <button class="btn main" disabled={underWay || !lab.connected || host === ""} data-testid="snapshot-go">{t.saveGo}</button>
+      <button class="btn main" disabled={underWay || !lab.connected || host === ""} data-testid="snapshot-go">{underWay ? t.saving : t.saveGo}</button>
     </footer>
   </form>
 </Dialog>

@@ -357,6 +357,10 @@ export const viewsText = {
     saveHost: "Member",
     savePath: "File on that host",
     saveGo: "Save",
+    saving: "Saving...",
+    saveSilent: (host: string, process: string) => `The member on ${host} does not answer clients (${process}), so it can give no snapshot.`,
+    saveBehind: (host: string, revision: number, other: string, ahead: number) =>
+      `${host} is at revision ${revision} and ${other} at ${ahead}. What lies between will not be in this snapshot, and etcdctl would not tell you.`,
     saveHint: "As etcdctl snapshot save does: a whole copy of this member's database, with a checksum at its end.",
     saved: (path: string) => `Snapshot saved at ${path}.`,
     compare: "Compare",

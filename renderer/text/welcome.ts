@@ -32,6 +32,7 @@ export const welcomeText = {
   typeIt: "Type it for me",
   enter: (host: string) => `Enter runs it in the terminal of ${host}. F6 goes from pane to pane.`,
   noQuorum: "The cluster has no majority now. Start its members and heal its faults, or start over.",
+  notServing: (host: string) => `${host} does not serve now, so a line typed there may fail. Start it or heal its faults, or start over.`,
   labGoes: "Try anything: this lab is the tour's own, and is deleted when you leave.",
   labStays: "This lab stays when you leave the tour.",
 } as const;

@@ -26,7 +26,15 @@
   let button: HTMLElement;
   const isTask = $derived(step.press !== undefined || step.type !== undefined);
   const ready = $derived(lab.connected && !attempt.busy && (isTask || reached));
-  const trouble = $derived(offlineOr(lab.sentence.tone === "bad" && lab.members.length > 1 && lab.term > 1 ? t.noQuorum : ""));
+  const trouble = $derived(offlineOr(lab.members.length > 1 && lab.term > 1 ? amiss() : ""));
+
+  /** What the reader has broken, and why the step may not end. */
+  function amiss(): string {
+    if (lab.sentence.tone === "bad") return t.noQuorum;
+    const member = step.type === undefined ? undefined : lab.member(step.type.host);
+    if (member === undefined || lab.sentence.tone === "good") return "";
+    return member.process === "running" && member.raft?.lead !== "" ? "" : t.notServing(member.host);
+  }
 
   onMount(() => {
     screen.selection = null;

@@ -99,6 +99,7 @@ describe.skipIf(!existsSync(etcdProgram))("a lab with TLS, users and a learner (
     // a crash, and a start
     await lab.execute("member.kill", { host: "m1" });
     await expect.poll(() => lab.snapshot().state.members[0]?.process, { timeout: 60_000 }).toBe("killed");
+    await expect(lab.execute("snapshots.save", { host: "m1", path: "/opt/none.db" })).rejects.toThrow("context deadline exceeded");
     await lab.execute("member.start", { host: "m1" });
     await expect.poll(() => lab.snapshot().state.members[0]?.process, { timeout: 60_000 }).toBe("running");
     expect(await lab.execute("keys.get", { key: b64("/app/window"), revision: 0 })).toMatchObject({ found: { value: b64("2") } });

@@ -4,7 +4,8 @@ import { diffLines } from "../../renderer/derive/diff.ts";
 import { faultRows } from "../../renderer/derive/fault-rows.ts";
 import { wordFor } from "../../renderer/derive/member-look.ts";
 import { newsOf } from "../../renderer/derive/news.ts";
-import { sentenceOf } from "../../renderer/derive/sentence.ts";
+import { sentenceOf, standingOf } from "../../renderer/derive/sentence.ts";
+import { bestSource, cautionOf } from "../../renderer/derive/snapshot-source.ts";
 import { axisOf, spansOfTimeline, withFaults, withObservation } from "../../renderer/state/history.ts";
 import { wantedLab, wantLab } from "../../renderer/state/which-lab.ts";
 import { cellsOf, fateOf } from "../../renderer/views/log/lanes.ts";
@@ -33,6 +34,36 @@ const say = (state: LabState | null, connected = true): string => {
 function cut(host: string, to: string): ActiveFault {
   return { id: `${host}${to}`, kind: "cut", host, to, amount: 0, since: 0, text: "" };
 }
+
+describe("the member of which a snapshot is saved", () => {
+  const all = (raft: Partial<RaftView>) => Object.fromEntries(base.members.map(({ host }) => [host, { raft }]));
+  const told = (state: LabState, host: string): [string | undefined, string] => {
+    const { leader } = standingOf(state);
+    return [
+      bestSource(state.members, leader)?.host,
+      cautionOf(
+        state.members.find((one) => one.host === host)!,
+        state.members,
+        leader,
+      ),
+    ];
+  };
+  const leads = standingOf(base).leader!.host;
+  const other = base.members.find(({ host }) => host !== leads)!.host;
+
+  test("is the leader; one that is cut off and behind is warned of, and one that follows is not", () => {
+    const behind = (raft: Partial<RaftView>): LabState => withMembers({ ...all({ revision: 9 }), [other]: { raft: { revision: 4, ...raft } } });
+    expect(told(behind({}), other)).toEqual([leads, ""]);
+    expect(told(behind({ lead: "" }), other)).toEqual([leads, expect.stringContaining(`${other} is at revision 4 and ${leads} at 9`)]);
+  });
+
+  test("is without a leader who has most of those that run", () => {
+    const lost = { role: "follower", lead: "" } as const;
+    const state = withMembers({ ...all({ ...lost, revision: 4 }), m4: { raft: { ...lost, revision: 7 } }, m5: { process: "paused", raft: { revision: 9 } } });
+    expect(told(state, "m4")).toEqual(["m4", ""]);
+    expect(told(state, "m5")[1]).toContain("(paused)");
+  });
+});
 
 describe("what stands beside every view", () => {
   test("the sentence tells the worst that is amiss in the control plane", () => {

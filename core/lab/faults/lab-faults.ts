@@ -216,7 +216,8 @@ export class LabFaults implements FaultDesk {
       this.parts.note({
         host: "",
         kind: "fault",
-        text: undone.length === 1 ? "the fault is healed" : `all ${undone.length} faults are healed`,
+        // no number: a member that is cut off is one fault to its reader, and four links here
+        text: undone.length === 1 ? "the fault is healed" : "all faults are healed",
         tone: "good",
         what: "mended",
       });

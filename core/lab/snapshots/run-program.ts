@@ -10,7 +10,7 @@ export interface ProgramEnd {
   readonly stderr: string;
 }
 
-export async function runProgram(program: Program, argv: readonly string[], host: ShellHost): Promise<ProgramEnd> {
+export async function runProgram(program: Program, argv: readonly string[], host: ShellHost, signal: AbortSignal): Promise<ProgramEnd> {
   const said = { stdout: "", stderr: "" };
   const output = (name: keyof typeof said): ProgramOutput => ({
     write: (data) => void (said[name] = (said[name] + data.toString()).slice(-OUTPUT_CHARS_MAX)),
@@ -26,7 +26,7 @@ export async function runProgram(program: Program, argv: readonly string[], host
     stderr: output("stderr"),
     path: (name) => host.files.real(name, "/root"),
     addressBook: host.addressBook,
-    signal: new AbortController().signal,
+    signal,
   });
   return { code, ...said };
 }

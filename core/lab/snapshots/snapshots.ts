@@ -20,7 +20,7 @@ import { type Comparison, compare, type Difference, rowOf } from "./comparison.t
 import { type FoundFile, SnapshotFinder } from "./find-snapshots.ts";
 import { fileKeys, fileValue, type KeyAt, type KeyState, liveKeys, TooManyKeys } from "./key-state.ts";
 import { readDatabase, readRaftSnapshot, readSnapshot, type SnapshotReading } from "./read-snapshot.ts";
-import { runProgram } from "./run-program.ts";
+import { type ProgramEnd, runProgram } from "./run-program.ts";
 
 export interface SnapshotsOptions {
   readonly hosts: () => readonly LabHostMachine[];
@@ -62,7 +62,7 @@ export class Snapshots {
   private searching: Promise<void> | undefined;
   private timer: Timer | undefined;
   private checking: Promise<void> | undefined;
-  private closed = false;
+  private readonly closing = new AbortController();
   private readonly diffs = new Map<string, KeptDiff>();
   private nextDiff = 1;
 
@@ -72,7 +72,7 @@ export class Snapshots {
   look(on: boolean): void {
     this.timer?.cancel();
     this.timer = undefined;
-    if (!on || this.closed) return;
+    if (!on || this.closing.signal.aborted) return;
     const again = (): void => {
       this.timer = this.options.clock.after(SEARCH_MS, () => void this.search().then(() => this.timer !== undefined && again()));
     };
@@ -107,11 +107,12 @@ export class Snapshots {
     if (etcdctl === undefined) throw new CommandError("failed", "this lab has no etcdctl");
     const user = this.options.user();
     const credentials = user === undefined ? [] : ["--user", `${user.name}:${user.password}`];
-    const { code, stdout, stderr } = await runProgram(
-      etcdctl,
-      ["snapshot", "save", path, "--endpoints", machine.clientUrl, ...accessFlags(machine.access), ...credentials],
-      machine,
-    );
+    const run = (...words: string[]): Promise<ProgramEnd> =>
+      runProgram(etcdctl, [...words, "--endpoints", machine.clientUrl, ...accessFlags(machine.access), ...credentials], machine, this.closing.signal);
+    // `snapshot save` waits for a member without end
+    const status = await run("endpoint", "status");
+    if (status.code !== 0) throw new CommandError("failed", lastWords(status.stderr));
+    const { code, stdout, stderr } = await run("snapshot", "save", path);
     if (code !== 0) throw new CommandError("failed", lastWords(stderr));
     this.options.onSaved(host, path);
     await this.search();
@@ -180,7 +181,7 @@ export class Snapshots {
   }
 
   async close(): Promise<void> {
-    this.closed = true;
+    this.closing.abort();
     this.look(false);
     await this.searching;
     await this.checking;
@@ -204,7 +205,7 @@ export class Snapshots {
         found.push(before ?? { host, file, path: shownPath(host, file.real), ofMember, reading: undefined });
       }
     }
-    if (this.closed) return;
+    if (this.closing.signal.aborted) return;
     this.known = found;
     this.searched = true;
     this.tell();
@@ -215,7 +216,7 @@ export class Snapshots {
   private async checkAll(): Promise<void> {
     for (;;) {
       const next = this.known.find((one) => one.reading === undefined && one.file.kind !== "database");
-      if (next === undefined || this.closed) return;
+      if (next === undefined || this.closing.signal.aborted) return;
       next.reading = "checking";
       this.tell();
       await this.check(next);

@@ -61,7 +61,7 @@
   .bar { display: flex; align-items: center; gap: var(--s2); padding: var(--s1) var(--s3) var(--s1) var(--s4); flex: none; }
   .bar .btn { height: 24px; }
   .head { display: flex; align-items: center; height: 22px; padding-left: 2px; border-bottom: 1px solid var(--line); flex: none; }
-  .left { flex: 0 0 108px; padding-left: 14px; display: flex; align-items: center; gap: var(--s2); font-size: var(--t-small); }
+  .left { flex: 0 0 120px; padding-left: 14px; display: flex; align-items: center; gap: var(--s2); font-size: var(--t-small); }
   .id { flex: 0 0 150px; }
   .n { flex: 0 0 72px; text-align: right; font-size: var(--t-small); padding-right: var(--s3); }
   .keys { flex: 1; min-width: 60px; font-size: var(--t-small); }
