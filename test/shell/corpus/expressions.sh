@@ -37,3 +37,11 @@ echo "${line}x" | grep -ciE '^(a|A|b|B)*$'
 echo 'abc ' | sed -E 's/^(.*|(a+)+){1,2} ?/<\1>/'
 [[ $line =~ (a|.b|.?b)+c|.*a ]]; echo "${#BASH_REMATCH[0]}"
 echo "$line!" | grep -cE '^((one|two|three|four|five|six|seven|eight|[a-z])+ ?)+$'
+### programs that choose files by name read the same patterns
+mkdir d; for name in a.db B.db 1.db ']x' 'a(1)' é.db; do echo x > "d/$name"; done
+for p in '[[:upper:]]*' '[^a]*.db' '[]a]*' '[[:punct:]]?' '*(1)' '[z-a]' '[a'; do
+  echo "$p:" $(find d -name "$p" | sort) / $(grep -rl --include="$p" x d | sort) / $(ls -I "$p" d | sort)
+done
+### the shortest and the longest of a pattern with groups
+shopt -s extglob
+for s in 007 abc '  x ' 0😀; do echo "${s#+(0)}|${s##+(0)}|${s##@(a|ab)}|${s#!(a)}|${s%?(c)}|${s%%+([[:space:]])}|${s%@(?)}"; done

@@ -8,7 +8,7 @@ import type { Expression } from "../../../programs/text/expression.ts";
 import { sameBytes } from "./cmp.ts";
 import type { Commands } from "./command.ts";
 import { expressionOf } from "./expression-of.ts";
-import { patternOf } from "./find/file.ts";
+import { namePattern } from "../../../programs/text/patterns.ts";
 import { isFolder, statOf } from "./own-path.ts";
 import { Columns } from "./side-by-side.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
@@ -163,7 +163,7 @@ class Comparison {
     if (context !== undefined && !/^\d+$/.test(context)) throw new Refusal(`invalid context length '${context}'`, true);
     if (!/^[1-9]\d*$/.test(call.value("W") ?? "1")) throw new Refusal(`invalid width '${call.value("W")!}'`, true);
     this.context = context !== undefined ? Number(context) : call.has("u") || call.has("c") ? 3 : undefined;
-    this.excluded = call.values("x").map((one) => patternOf(one, ""));
+    this.excluded = call.values("x").map((one) => namePattern(one));
     this.ignored = call.values("I").map((text) => expressionOf(text, { extended: false }, `${text}: `));
   }
 

@@ -2,7 +2,7 @@
 import { shownName } from "../../../ground/platform/node/file-names.ts";
 import type { Commands } from "./command.ts";
 import { ownStat, statOf, whyAbsent } from "./own-path.ts";
-import { patternOf } from "./find/file.ts";
+import { namePattern } from "../../../programs/text/patterns.ts";
 import { bytesOf, shortSize } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
@@ -24,7 +24,7 @@ class Usage {
     if (call.has("s") && depth !== undefined && depth !== "0") throw new Refusal(`warning: summarizing conflicts with --max-depth=${depth}`, true);
     this.depth = call.has("s") ? 0 : Number(depth ?? Infinity);
     this.apparent = call.has("apparent-size") || call.has("b");
-    this.excluded = call.values("exclude").map((one) => patternOf(one, ""));
+    this.excluded = call.values("exclude").map((one) => namePattern(one));
   }
 
   say(bytes: number, name: string): void {

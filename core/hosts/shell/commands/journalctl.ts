@@ -1,4 +1,5 @@
 /** journalctl over a host's journal: by unit or boot, the last lines, since a time, and following. */
+import { PerlExpression } from "../../../programs/text/perl-expressions.ts";
 import { bootsIn, KERNEL, levelNamed, LEVELS } from "../kernel/log.ts";
 import { bootId } from "../kernel/proc-files.ts";
 import type { JournalLine, ShellHost } from "../world.ts";
@@ -73,9 +74,9 @@ const withCount = (word: string, at: number, all: readonly string[]): string =>
   /^-[a-z]*n$/.test(word) && !/^-[a-z]*[ugot]/.test(word) && !/^(\+?\d+|all)$/.test(all[at + 1] ?? "") ? `${word}${TAIL}` : word;
 
 /** Capitals count where the pattern has one. @returns undefined where it is none */
-function grepped(pattern: string): RegExp | undefined {
+function grepped(pattern: string): PerlExpression | undefined {
   try {
-    return new RegExp(pattern, /[A-Z]/.test(pattern) ? "" : "i");
+    return new PerlExpression(pattern, !/[A-Z]/.test(pattern), (source) => source);
   } catch {
     return undefined;
   }

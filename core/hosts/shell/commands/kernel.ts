@@ -1,4 +1,5 @@
 /** swapon, swapoff, sysctl, modprobe and lsmod. */
+import { type Expression, posixExpression } from "../../../programs/text/expression.ts";
 import { MODULES } from "../kernel/proc-files.ts";
 import { applySetting, linesIn, listedSwaps, settingFiles, settingPath, SWAP_BYTES, usedSwaps, useSwaps, USUAL_SETTINGS } from "../kernel/settings.ts";
 import type { Commands } from "./command.ts";
@@ -33,9 +34,9 @@ function asked(call: Tool): string[] {
   return words.flatMap((word) => (known.some((name) => name.startsWith(`${word}.`)) ? known.filter((name) => name.startsWith(`${word}.`)) : word));
 }
 
-function patternOf(text = ""): RegExp {
+function patternOf(text = ""): Expression {
   try {
-    return new RegExp(text);
+    return posixExpression(text, { extended: true });
   } catch {
     throw new Refusal(`bad pattern "${text}"`);
   }

@@ -2,7 +2,7 @@
 import { hostCalled } from "../host-called.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import { settingLines } from "../setting-lines.ts";
-import { matches } from "../language/patterns.ts";
+import { matches } from "../../../programs/text/patterns.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
 import type { ShellControl } from "./command.ts";

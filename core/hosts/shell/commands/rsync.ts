@@ -2,7 +2,7 @@
 import { dirname, join, posix } from "node:path";
 import { storedName } from "../../../ground/platform/node/file-names.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { patternOf } from "./find/file.ts";
+import { namePattern } from "../../../programs/text/patterns.ts";
 import { isFolder, locate, type Place } from "./remote-place.ts";
 import {
   chmodSync,
@@ -59,7 +59,7 @@ const rsync: ShellCommand = (io, shell) => {
     anchored: text.startsWith("/"),
     folders: text.endsWith("/"),
     whole: text.replace(/^\/|\/$/g, "").includes("/"),
-    pattern: patternOf(text.replace(/^\/|\/$/g, ""), ""),
+    pattern: namePattern(text.replace(/^\/|\/$/g, "")),
   }));
   const isExcluded = (path: string, folder: boolean): boolean =>
     excluded.some((one) => (!one.folders || folder) && one.pattern.test(one.anchored || one.whole ? path : posix.basename(path)));

@@ -2,7 +2,7 @@
 import type { ArithmeticFor, Case, For, If, Select, Statement, While } from "unbash";
 import type { Runner } from "./builtins/builtin.ts";
 import { LoopJump, ShellError } from "./jumps.ts";
-import { matches } from "./patterns.ts";
+import { matches } from "../../../programs/text/patterns.ts";
 
 /** What blocks ask of the evaluator. */
 export interface BlockRunner extends Runner {

@@ -1,5 +1,5 @@
 /** What a word becomes while it is worked out: fields of pieces that remember whether they were quoted. */
-import { patternQuoted } from "./patterns.ts";
+import { patternQuoted } from "../../../programs/text/patterns.ts";
 
 /** text: may be a pattern, is not split; split: of an expansion, may be both; quoted: neither */
 export type Kind = "text" | "split" | "quoted";

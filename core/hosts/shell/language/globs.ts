@@ -1,6 +1,6 @@
 /** Patterns for names of files. */
 import { addAll } from "../../../ground/platform/long-lists.ts";
-import { isPattern, matches, unquoted } from "./patterns.ts";
+import { isPattern, matches, unquoted } from "../../../programs/text/patterns.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 
 export interface GlobOptions {

@@ -1,5 +1,5 @@
 /** What stands behind a parameter's name in braces: `${x%.db}`, `${x:1:2}`, `${x^^}`, done to one text. */
-import { matches, replaced, withoutEnd } from "./patterns.ts";
+import { matches, replaced, withoutEnd } from "../../../programs/text/patterns.ts";
 import { declaration, type Variable } from "./variables.ts";
 import { wholeQuoted } from "./quote.ts";
 

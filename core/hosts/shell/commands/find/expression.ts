@@ -1,7 +1,8 @@
 /** find's expression: tests and actions, joined by `-o`, `!` and brackets, as GNU's findutils read them. */
 import { ExpressionError } from "../../../../programs/text/expression-error.ts";
 import { timeOf } from "../date.ts";
-import { type Found, kindOf, modeOf, nameOf, patternOf } from "./file.ts";
+import { type Found, kindOf, modeOf, nameOf } from "./file.ts";
+import { namePattern } from "../../../../programs/text/patterns.ts";
 import { regexOf, regexTypes } from "./regex.ts";
 import type { Accounts, Database } from "../../accounts.ts";
 import type { FileInfo } from "../../host-file-system.ts";
@@ -112,13 +113,13 @@ export async function readExpression(words: readonly string[], actions: Actions)
     switch (predicate) {
       case "-name":
       case "-iname": {
-        const pattern = patternOf(argument(predicate), predicate === "-iname" ? "i" : "");
+        const pattern = namePattern(argument(predicate), predicate === "-iname");
         return (file) => pattern.test(nameOf(file));
       }
       case "-path":
       case "-wholename":
       case "-ipath": {
-        const pattern = patternOf(argument(predicate), predicate === "-ipath" ? "i" : "");
+        const pattern = namePattern(argument(predicate), predicate === "-ipath");
         return ({ path }) => pattern.test(path);
       }
       case "-regex":
@@ -233,7 +234,7 @@ export async function readExpression(words: readonly string[], actions: Actions)
       }
       case "-lname":
       case "-ilname": {
-        const pattern = patternOf(argument(predicate), predicate === "-ilname" ? "i" : "");
+        const pattern = namePattern(argument(predicate), predicate === "-ilname");
         return async (file) => file.info.isSymbolicLink && pattern.test(await actions.target(file));
       }
       case "-xdev":

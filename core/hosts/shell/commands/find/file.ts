@@ -23,21 +23,6 @@ export function kindOf({ isDirectory, isSymbolicLink }: FileInfo): string {
   return isSymbolicLink ? "l" : isDirectory ? "d" : "f";
 }
 
-/** fnmatch(3) as find calls it: a star goes across slashes. */
-export function patternOf(glob: string, flags: string): RegExp {
-  const source = glob.replace(/\\(.)|\[(!?)((?:\[:\w+:\]|[^\]])(?:\[:\w+:\]|[^\]])*)\]|[\s\S]/g, (whole, escaped?: string, not?: string, set?: string) => {
-    if (set !== undefined)
-      return `[${not === "!" ? "^" : ""}${set
-        .replace(/\[:digit:\]/g, "\\d")
-        .replace(/\[:alpha:\]/g, "a-zA-Z")
-        .replace(/\[:alnum:\]/g, "a-zA-Z0-9")
-        .replace(/\\/g, "\\\\")}]`;
-    if (whole === "*") return "[\\s\\S]*";
-    return whole === "?" ? "[\\s\\S]" : (escaped ?? whole).replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-  });
-  return new RegExp(`^${source}$`, flags);
-}
-
 const BITS: Readonly<Record<string, number>> = { r: 4, w: 2, x: 1 };
 const SHIFTS: Readonly<Record<string, number>> = { u: 6, g: 3, o: 0 };
 

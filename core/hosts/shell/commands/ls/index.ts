@@ -1,7 +1,7 @@
 /** ls, with the modes and sizes that files really have, and in columns at a terminal. */
 import { textWidth } from "../../editor/width.ts";
 import type { Commands } from "../command.ts";
-import { patternOf } from "../find/file.ts";
+import { namePattern } from "../../../../programs/text/patterns.ts";
 import { isFolder, whyAbsent } from "../own-path.ts";
 import { type Tool, tool } from "../tool.ts";
 import { type Entry, entryOf, ordered } from "./entry.ts";
@@ -76,7 +76,7 @@ function show(call: Tool, entries: readonly Entry[]): void {
 async function entriesOf(call: Tool, folder: string): Promise<Entry[]> {
   const { fileSystem } = call.shell;
   const hidden = [...call.values("I"), ...(call.has("B") ? ["*~"] : []), ...(call.has("a") || call.has("A") ? [] : call.values("hide"))].map((one) =>
-    patternOf(one, ""),
+    namePattern(one),
   );
   const isAll = call.has("a") || call.has("f");
   const names = (await fileSystem.readdir(folder)).filter((name) => (isAll || call.has("A") || !name.startsWith(".")) && !hidden.some((one) => one.test(name)));

@@ -4,7 +4,7 @@ import { linksAreFiles } from "../../../../ground/platform/node/links.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { formatted } from "../../../../programs/dates/format.ts";
 import { zoneOf } from "../../../../programs/dates/zones.ts";
-import { matches } from "../../language/patterns.ts";
+import { matches } from "../../../../programs/text/patterns.ts";
 import type { TarEntry, TarOwner } from "../../tar-archive.ts";
 import type { HostFiles } from "../../world.ts";
 import { unfollowed } from "../../../../programs/unfollowed.ts";

@@ -2,7 +2,7 @@
 import { dirname } from "node:path";
 import { begun, GzipError, isPacked, unpacked } from "../../gzip-stream.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
-import { isPattern, matches } from "../../language/patterns.ts";
+import { isPattern, matches } from "../../../../programs/text/patterns.ts";
 import { ArchiveError, CutArchiveError, readTar, type TarEntry } from "../../tar-archive.ts";
 import { unfollowed } from "../../../../programs/unfollowed.ts";
 import type { Member } from "./arguments.ts";

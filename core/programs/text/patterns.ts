@@ -1,4 +1,4 @@
-/** Patterns of the shell as regular expressions. A backslash in a pattern takes the next character as it is. */
+/** Patterns of the shell, and of programs that choose files by name, as regular expressions. A backslash in a pattern takes the next character as it is. */
 
 const CLASSES: Readonly<Record<string, string>> = {
   alpha: "\\p{L}",
@@ -76,11 +76,12 @@ function group(pattern: string, at: number): { readonly alternatives: string[]; 
 
 const REPEATS: Readonly<Record<string, string>> = { "?": "?", "*": "*", "+": "+", "@": "" };
 
-function compile(pattern: string, star: string): string {
+/** @param extended `+(a|b)` and its like count */
+function compile(pattern: string, star: string, extended = true): string {
   let source = "";
   for (let at = 0; at < pattern.length;) {
     const char = pattern[at]!;
-    const set = pattern[at + 1] === "(" && /[?*+@!]/.test(char) ? group(pattern, at + 1) : undefined;
+    const set = extended && pattern[at + 1] === "(" && /[?*+@!]/.test(char) ? group(pattern, at + 1) : undefined;
     if (set !== undefined) {
       const inner = set.alternatives.map((one) => compile(one, star)).join("|");
       // what `!(a)` may be depends on what follows it
@@ -132,8 +133,31 @@ export function matches(text: string, pattern: string, ignoreCase = false): bool
   return expression(`^(?:${compile(pattern, LONG)})$`, ignoreCase ? "i" : "").test(text);
 }
 
+/** As fnmatch(3) reads it for find, grep and others: a star goes across slashes, and round brackets are text. */
+export function namePattern(pattern: string, ignoreCase = false): RegExp {
+  return expression(`^(?:${compile(pattern, LONG, false)})$`, ignoreCase ? "i" : "");
+}
+
+/** With `@(a|ab)` and its like, the first way that fits need be neither the longest nor the shortest. */
+const GROUP = /[?*+@!]\(/;
+
+/** Tries each length, as bash does. @returns the length of what fits at that end of the text */
+function fitting(text: string, pattern: string, end: "start" | "end", longest: boolean): number | undefined {
+  const whole = expression(`^(?:${compile(pattern, LONG)})$`, "");
+  for (let tried = 0; tried <= text.length; tried++) {
+    const length = longest ? text.length - tried : tried;
+    const cut = end === "start" ? length : text.length - length;
+    if ((text.codePointAt(cut - 1) ?? 0) <= 0xffff && whole.test(end === "start" ? text.slice(0, cut) : text.slice(cut))) return length;
+  }
+  return undefined;
+}
+
 /** `${x#pattern}` and its like. */
 export function withoutEnd(text: string, pattern: string, end: "start" | "end", longest: boolean): string {
+  if (GROUP.test(pattern)) {
+    const length = fitting(text, pattern, end, longest) ?? 0;
+    return end === "start" ? text.slice(length) : text.slice(0, text.length - length);
+  }
   if (end === "start") return text.replace(expression(`^(?:${compile(pattern, longest ? LONG : SHORT)})`, ""), "");
   return expression(`^(${longest ? SHORT : LONG})(?:${compile(pattern, LONG)})$`, "").exec(text)?.[1] ?? text;
 }
