@@ -1,4 +1,5 @@
 /** One lease: its time to live, and the keys that hang on it. Times are milliseconds of the monotonic clock. */
+import { EtcdError, type EtcdErrorName } from "../../ground/proto/errors.ts";
 import { Lease as LeaseRecord } from "../../ground/proto/gen/leasepb.ts";
 
 export class Lease {
@@ -42,10 +43,9 @@ export class Lease {
     this.waiters.push(waiter);
   }
 
-  end(reason: Error): void {
-    const waiters = this.waiters;
-    this.waiters = [];
-    for (const waiter of waiters) waiter(reason);
+  /** @param reason not an error yet: to make one for each of many leases takes longer than followers wait for a leader */
+  end(reason: EtcdErrorName): void {
+    for (const waiter of this.waiters.splice(0)) waiter(new EtcdError(reason));
   }
 
   leftMs(nowMs: number): number {

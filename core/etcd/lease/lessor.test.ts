@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { openStore, type MvccStore } from "../mvcc/store.ts";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError, StatusError } from "../../ground/proto/errors.ts";
 import { Lessor, LEASE_TTL_MAX, type Checkpoint, type LessorOptions } from "./lessor.ts";
 
 interface Scene {
@@ -120,6 +120,23 @@ describe("keys on leases", () => {
 });
 
 describe("expiry", () => {
+  it("ends with the lead without an error made for each lease: with 100,000 that took so long that the next leader was lost too", async () => {
+    const { lessor, clock } = await scene();
+    for (let id = 1n; id <= 100n; id++) lessor.grant(id, 5);
+    lessor.promote(0);
+    await clock.advance(5000);
+    const waiting = lessor.renew(1n);
+    let made = 0;
+    Object.setPrototypeOf(EtcdError, new Proxy(StatusError, { construct: (...how) => (made++, Reflect.construct(...how) as object) }));
+    try {
+      lessor.demote();
+    } finally {
+      Object.setPrototypeOf(EtcdError, StatusError);
+    }
+    await expect(waiting).rejects.toThrow("etcdserver: not leader");
+    expect(made).toBe(1);
+  });
+
   it("happens on the leader only", async () => {
     const { lessor, clock, expired } = await scene();
     lessor.grant(1n, 5);

@@ -108,7 +108,7 @@ export class Lessor implements LeaseAttachments {
     this.backend.delete("lease", leaseKey(id));
     transaction.end();
     this.meters.revoked++;
-    lease.end(new EtcdError("LeaseNotFound"));
+    lease.end("LeaseNotFound");
     this.trim();
     return transaction.revision();
   }
@@ -197,6 +197,7 @@ export class Lessor implements LeaseAttachments {
 
   /** Leases no longer expire here. */
   demote(): void {
+    if (!this.leading) return;
     this.leading = false;
     this.timer?.cancel();
     this.timer = undefined;
@@ -205,7 +206,7 @@ export class Lessor implements LeaseAttachments {
     for (const lease of this.leases.values()) {
       lease.expiresAtMs = Number.POSITIVE_INFINITY;
       lease.queuedAtMs = Number.POSITIVE_INFINITY;
-      lease.end(new EtcdError("NotLeader"));
+      lease.end("NotLeader");
     }
   }
 
@@ -253,7 +254,7 @@ export class Lessor implements LeaseAttachments {
   }
 
   private load(): void {
-    for (const lease of this.leases.values()) lease.end(new EtcdError("LeaseNotFound"));
+    for (const lease of this.leases.values()) lease.end("LeaseNotFound");
     this.leases = new Map();
     this.byKey = new Map();
     for (const { value } of this.backend.entries("lease")) {

@@ -72,17 +72,13 @@ export class ServiceBuilder {
     clearInterval(this.watchdog);
   }
 
-  /**
-   * @param finish last touch to each response, such as its header; in the same step as encoding, so that it costs no promise
-   * @param bytesOf where the method's codec is not to do that at one go
-   */
+  /** @param finish last touch to each response, such as its header; in the same step as encoding, so that it costs no promise */
   unary<Request, Response>(
     method: MethodInfo<Request, Response>,
     handle: (request: Request, context: RequestContext) => Promise<Response> | Response,
     finish: (response: Response) => Response = (response) => response,
-    bytesOf: (response: Response) => Buffer | Promise<Buffer> = (response) => method.response.encode(response),
   ): void {
-    const { request: requests } = method;
+    const { request: requests, response: responses } = method;
     const { stats } = this;
     this.handlers.set(pathOf(method), {
       kind: "unary",
@@ -90,8 +86,8 @@ export class ServiceBuilder {
         const begun = stats.now();
         const request = decode(requests, bytes);
         this.admit(call, "unary", method, request);
-        const encode = (response: Response, encoded = bytesOf(finish(response))): Buffer | Promise<Buffer> => {
-          if (encoded instanceof Promise) return encoded.then((whole) => encode(response, whole));
+        const encode = (response: Response): Buffer => {
+          const encoded = responses.encode(finish(response));
           stats.ended(begun, call, method, request, bytes.length, response, encoded.length);
           return encoded;
         };

@@ -4,7 +4,6 @@ import { checkDeleteRange, checkPut, checkRange } from "../checks/range-put-dele
 import { checkTxn } from "../checks/txn.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import { fillHeader } from "./header.ts";
-import { rangeBytes } from "./range-bytes.ts";
 
 export function addKv(builder: ServiceBuilder, maxTxnOps: number): void {
   const { server } = builder;
@@ -17,7 +16,6 @@ export function addKv(builder: ServiceBuilder, maxTxnOps: number): void {
       return server.kv.range(request, context);
     },
     fill,
-    rangeBytes,
   );
   builder.unary(
     KVService.Put,
