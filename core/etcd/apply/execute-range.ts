@@ -1,20 +1,23 @@
 /** Range as the API means it: filters, sorting, limit and count over what the store finds (etcd server/etcdserver/txn). */
 import type { RangeOptions, RangeResult, ReadView } from "../mvcc/api.ts";
 import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import type { RangeResponse } from "../../ground/proto/gen/etcdserverpb.ts";
-import { RangeRequest_SortOrder, RangeRequest_SortTarget, ResponseHeader, type RangeRequest } from "../../ground/proto/gen/etcdserverpb.ts";
+import { RangeRequest_SortOrder, RangeRequest_SortTarget, RangeResponse, ResponseHeader, type RangeRequest } from "../../ground/proto/gen/etcdserverpb.ts";
 import { EMPTY } from "../../ground/proto/wire.ts";
 
 /**
- * @returns a response whose header holds the revision only
+ * @returns a response whose header holds the revision only; a large one is filled when the view has read it
  * @throws EtcdError Compacted | FutureRevision
  */
 export function executeRange(view: ReadView, request: RangeRequest): RangeResponse {
-  return rangeResponse(request, view.range(request.key, request.rangeEnd, rangeOptions(request)));
+  const found = view.range(request.key, request.rangeEnd, rangeOptions(request));
+  if (found.whenRead === undefined) return rangeResponse(request, found);
+  const response = RangeResponse.create();
+  found.whenRead(() => Object.assign(response, rangeResponse(request, found)));
+  return response;
 }
 
 /** What the store is asked. */
-export function rangeOptions(request: RangeRequest): RangeOptions {
+function rangeOptions(request: RangeRequest): RangeOptions {
   // without an order etcd takes the limit before it sorts, whatever the target
   const cutEarly = !hasFilters(request) && (isKeyOrder(request) || request.sortOrder === RangeRequest_SortOrder.NONE);
   return {
@@ -23,11 +26,12 @@ export function rangeOptions(request: RangeRequest): RangeOptions {
     revision: request.revision,
     countOnly: request.countOnly,
     keysOnly: request.keysOnly && request.sortTarget !== RangeRequest_SortTarget.VALUE,
+    mayWait: true,
   };
 }
 
 /** What is made of the store's answer. */
-export function rangeResponse(request: RangeRequest, found: RangeResult): RangeResponse {
+function rangeResponse(request: RangeRequest, found: RangeResult): RangeResponse {
   let kvs = hasFilters(request) ? found.kvs.filter((kv) => passes(kv, request)) : found.kvs;
   if (!isKeyOrder(request)) sort(kvs, request);
   const more = request.limit > 0 && kvs.length > request.limit;

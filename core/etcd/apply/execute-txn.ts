@@ -56,7 +56,7 @@ export function executePut(transaction: WriteTransaction, leases: LeaseLookup, r
 }
 
 export function executeDeleteRange(transaction: WriteTransaction, request: DeleteRangeRequest): DeleteRangeResponse {
-  const prevKvs = request.prevKv ? transaction.range(request.key, request.rangeEnd, now).kvs : [];
+  const prevKvs = request.prevKv ? transaction.range(request.key, request.rangeEnd, { ...now, mayWait: true }).kvs : [];
   const { deleted, revision } = transaction.deleteRange(request.key, request.rangeEnd);
   return { header: ResponseHeader.create({ revision }), deleted, prevKvs };
 }

@@ -15,6 +15,8 @@ export interface RangeOptions {
   readonly countOnly: boolean;
   /** values may be left out: what the index knows is then not read from the database */
   readonly keysOnly?: boolean;
+  /** the caller heeds `whenRead` */
+  readonly mayWait?: boolean;
 }
 
 export interface RangeResult {
@@ -23,6 +25,8 @@ export interface RangeResult {
   readonly count: number;
   /** the store's revision at the time of reading */
   readonly revision: number;
+  /** Of a large one: `kvs` is filled later, before the request is answered, and not to be looked into until then. */
+  readonly whenRead?: (use: () => void) => void;
 }
 
 export interface ReadView {

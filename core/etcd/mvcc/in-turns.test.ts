@@ -11,16 +11,17 @@ const KEYS = 7000;
 const LEASE = 7n;
 const all = [Buffer.of(0), Buffer.of(0)] as const;
 const now = { limit: 0, revision: 0, countOnly: false };
+const later = { ...now, mayWait: true };
 /** in the order of their writing, which is not their own */
 const names = Array.from({ length: KEYS }, (_, at) => `k${(at * 7919) % KEYS}`);
 const sorted = names.toSorted();
 const pairs = sorted.map((name) => `${name}=of ${name}`);
 const show = ({ kvs }: RangeResult): string[] => kvs.map(({ key, value }) => `${key}=${value}`);
 
-async function filled(deletesInTurns = true) {
+async function filled(writesInTurns = true) {
   const backend = new MemoryBackend();
   const leases = new Lessor({ backend, clock: nodeClock, minTtlSeconds: 2 });
-  const store = await openStore({ backend, clock: nodeClock, leases, compactionPauseMs: 0, compactionBatchLimit: 10 * KEYS, deletesInTurns });
+  const store = await openStore({ backend, clock: nodeClock, leases, compactionPauseMs: 0, compactionBatchLimit: 10 * KEYS, writesInTurns });
   const write = <T>(changes: (transaction: WriteTransaction) => T): T => {
     const transaction = store.write();
     const result = changes(transaction);
@@ -36,16 +37,16 @@ describe("a large range", () => {
   it("is the same at once and in turns; a small one takes no turn", async () => {
     expect(show((await filled()).store.range(...all, now))).toEqual(pairs);
     const { store } = await filled();
-    expect(store.rangeInTurns(...all, { ...now, limit: 500 })).toMatchObject({ count: KEYS });
+    expect(store.inTurns((view) => view.range(...all, { ...later, limit: 500 }))).toMatchObject({ count: KEYS });
     let turned = false;
     void turn().then(() => (turned = true));
-    expect(show(await store.rangeInTurns(...all, now))).toEqual(pairs);
+    expect(show(await store.inTurns((view) => view.range(...all, later)))).toEqual(pairs);
     expect(turned).toBe(true);
   });
 
   it("is of the revision at which it began, though all is deleted and compacted meanwhile", async () => {
     const { store, backend, write } = await filled(false);
-    const reading = store.rangeInTurns(...all, now);
+    const reading = store.inTurns((view) => view.range(...all, later));
     const compacted = store.compact(write((transaction) => transaction.deleteRange(...all).revision));
     const found = await reading;
     expect([found.revision, found.count, show(found)]).toEqual([KEYS + 1, KEYS, pairs]);
@@ -56,14 +57,27 @@ describe("a large range", () => {
   it("begins anew when a received database takes the place of its own", async () => {
     const [{ store }, ahead] = [await filled(), await filled()];
     ahead.write((transaction) => transaction.put(Buffer.from("z"), Buffer.from("new"), 0n));
-    const reading = store.rangeInTurns(...all, now);
+    const reading = store.inTurns((view) => view.range(...all, later));
     await store.restore(ahead.backend);
     expect(show(await reading)).toEqual([...pairs, "z=new"]);
   });
 
+  it.each([true, false])("of a transaction is whole when that is finished, and as of before what follows in it (in turns: %s)", async (inTurns) => {
+    const { store, write } = await filled(inTurns);
+    let seen: string[] = [];
+    write((transaction) => {
+      const found = transaction.range(...all, later);
+      found.whenRead!(() => (seen = show(found)));
+      transaction.deleteRange(...all);
+    });
+    expect(store.finishing !== undefined).toBe(inTurns);
+    await store.finishing;
+    expect(seen).toEqual(pairs);
+  });
+
   it("ends with the store", async () => {
     const { store } = await filled();
-    const reading = store.rangeInTurns(...all, now);
+    const reading = store.inTurns((view) => view.range(...all, later));
     store.close();
     await expect(reading).rejects.toThrow("etcdserver: server stopped");
   });
@@ -91,6 +105,14 @@ describe("a large deletion", () => {
     expect(stream.take()!.events.map(({ kv }) => `${kv!.key} ${kv!.modRevision}`)).toEqual(sorted.map((name) => `${name} ${KEYS + 2}`));
     expect(await store.hashKv(0)).toEqual(await quick.store.hashKv(0));
     expect(names.filter((name) => slow.leases.leaseOf(Buffer.from(name)) !== 0n)).toEqual([]);
+  });
+
+  it("is told as one to a watcher that comes later", async () => {
+    const { store, write } = await filled(false);
+    const startRevision = write((transaction) => transaction.deleteRange(...all).revision);
+    const stream = store.watchStream();
+    stream.watch(0, { key: all[0], rangeEnd: all[1], startRevision, noPut: false, noDelete: false });
+    expect((await stream.next())!.events.map(({ kv }) => `${kv!.key}`)).toEqual(sorted);
   });
 
   it("is seen by what follows in its own transaction", async () => {

@@ -15,7 +15,7 @@ import { isEnoughForOneTurn, readRecord, UnreadRecords } from "./unread-records.
 import { ValueCache } from "./value-cache.ts";
 
 /** A range as far as it could be read at one go. */
-export interface Found extends Omit<RangeResult, "revision"> {
+interface Found extends Omit<RangeResult, "revision"> {
   /** of a large one: `kvs` is not whole before these are read */
   readonly unread: UnreadRecords | undefined;
 }

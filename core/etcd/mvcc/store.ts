@@ -5,16 +5,16 @@ import type { Clock } from "../../ground/platform/clock.ts";
 import { StoreMeters } from "../../ground/platform/meters.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
 import type { Event } from "../../ground/proto/gen/mvccpb.ts";
-import type { KvHash, LeaseAttachments, RangeOptions, RangeResult, Store, WatchClient, WatcherState, WatchStream, WriteTransaction } from "./api.ts";
+import type { KvHash, LeaseAttachments, RangeOptions, RangeResult, ReadView, Store, WatchClient, WatcherState, WatchStream, WriteTransaction } from "./api.ts";
 import { CompactionStoppedError, Compactor, DroppedRevisions } from "./compactor.ts";
 import { hashRecords } from "./hash-kv.ts";
 import { keyBytes } from "./key-range.ts";
 import type { Keyspace } from "./keyspace.ts";
+import { RangeReader } from "./range-reader.ts";
 import { restoreKeyspace, type RestoredKeyspace } from "./restore-keyspace.ts";
 import { RevisionSet, encodeRevision } from "./revision.ts";
-import type { UnreadRecords } from "./unread-records.ts";
 import { WatchHub } from "./watch-hub.ts";
-import { StoreTransaction, findRange, whole } from "./write-transaction.ts";
+import { StoreTransaction } from "./write-transaction.ts";
 
 export interface StoreOptions {
   readonly backend: Backend;
@@ -29,8 +29,8 @@ export interface StoreOptions {
   readonly valueCacheBytes?: number;
   /** Hash the key space at each compaction, before anything is deleted: what the check of compaction hashes compares. */
   readonly hashCompactions?: boolean;
-  /** A transaction that ends with a large deletion is finished in later turns of the event loop: whoever writes waits for `finishing`. */
-  readonly deletesInTurns?: boolean;
+  /** A transaction that reads much, or ends with a large deletion, is finished in later turns of the event loop: whoever writes waits for `finishing`. */
+  readonly writesInTurns?: boolean;
   readonly meters?: StoreMeters;
   /** Told of what does not stop the store: a key whose lease is gone, a resumed compaction that failed. */
   readonly warn?: (message: string, detail: Readonly<Record<string, unknown>>) => void;
@@ -108,19 +108,27 @@ export class MvccStore implements Store {
 
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult {
     this.meters.ranges++;
-    return whole(findRange(this.keyspace, key, rangeEnd, options, this.current, this.compacted), this.current);
+    const reader = new RangeReader(this.keyspace, this.compacted);
+    return reader.range(key, rangeEnd, options.mayWait === true ? { ...options, mayWait: false } : options, this.current);
   }
 
   /**
-   * As `range`, of the store as it is now; but raft and other clients have their turns while a large one is read.
-   * @throws EtcdError Compacted | FutureRevision | Stopped
+   * Lets `read` look at the store as it is now. Raft and other clients have their turns while large ranges are filled.
+   * @throws EtcdError Stopped, and whatever `read` does
    */
-  rangeInTurns(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult | Promise<RangeResult> {
-    this.meters.ranges++;
-    const { kvs, count, unread } = findRange(this.keyspace, key, rangeEnd, options, this.current, this.compacted);
-    const result = { kvs, count, revision: this.current };
-    if (unread === undefined) return result;
-    return this.undisturbed(this.readInTurns(unread)).then((read) => (read ? result : this.rangeInTurns(key, rangeEnd, options)));
+  inTurns<T>(read: (view: ReadView) => T): T | Promise<T> {
+    const { current, compacted, meters } = this;
+    const reader = new RangeReader(this.keyspace, compacted);
+    const answer = read({
+      revision: () => current,
+      compactRevision: () => compacted,
+      range(key, rangeEnd, options) {
+        meters.ranges++;
+        return reader.range(key, rangeEnd, options, current);
+      },
+    });
+    if (reader.isDone) return answer;
+    return this.undisturbed(this.readInTurns(reader)).then((whole) => (whole ? answer : this.inTurns(read)));
   }
 
   write(): WriteTransaction {
@@ -200,9 +208,9 @@ export class MvccStore implements Store {
   }
 
   /** @returns false: a received database has taken the place of the one that it began with */
-  private async readInTurns(unread: UnreadRecords): Promise<boolean> {
+  private async readInTurns(reader: RangeReader): Promise<boolean> {
     const { keyspace } = this;
-    for (const parts = unread.read(); parts.next().done !== true;) {
+    for (; !reader.isDone; reader.readOn()) {
       await nextTurn();
       if (this.closed) throw new EtcdError("Stopped");
       if (keyspace !== this.keyspace) return false;
@@ -216,9 +224,9 @@ export class MvccStore implements Store {
   }
 
   private end(transaction: StoreTransaction): void {
-    if (transaction.isLong && this.options.deletesInTurns === true) this.finishing = this.finishInTurns(transaction);
+    if (transaction.isLong && this.options.writesInTurns === true) this.finishing = this.finishInTurns(transaction);
     else {
-      transaction.bury();
+      while (transaction.isLong) transaction.work(false);
       this.finish(transaction);
     }
   }

@@ -57,11 +57,11 @@ export class UnreadRecords {
     this.subs.push(sub);
   }
 
-  /** Fills the places, and stops before each part. The records must stay where they are meanwhile. */
+  /** Fills the places, and stops after each part. The records must stay where they are meanwhile. */
   *read(): Generator<undefined, void> {
     const { backend, kvs, places, mains, subs } = this;
     const slab = new RecordSlab();
-    let [records, bytes] = [Infinity, 0];
+    let [records, bytes] = [0, 0];
     for (const rank of new Float64Array(mains).map((main, at) => (main % MAINS) * NUMBERS + at).sort()) {
       if (isEnoughForOneTurn(records, bytes)) {
         yield;

@@ -36,6 +36,8 @@ export class WatchHub {
   private timer: Timer | undefined = undefined;
   private closed = false;
   private streamsMade = 0;
+  /** what has been read of a revision that is more than one batch */
+  private begun: { readonly from: number; readonly main: number; readonly sub: number; readonly events: Event[] } | undefined = undefined;
 
   constructor(
     private readonly history: History,
@@ -171,11 +173,14 @@ export class WatchHub {
     this.endCompacted();
     const current = this.history.revision();
     const batch = this.select();
-    if (batch.size === 0) return false;
+    if (batch.size === 0) {
+      this.begun = undefined;
+      return false;
+    }
     let from = current + 1;
     for (const watcher of batch) from = Math.min(from, watcher.minRevision);
-    const { records, upTo } = this.read(from, current);
-    for (const watcher of this.gather(batch, records)) {
+    const { events, upTo } = this.read(from, current);
+    for (const watcher of this.gather(batch, events)) {
       if (!this.offer(watcher, watcher.takeGathered(), current)) batch.delete(watcher);
     }
     for (const watcher of batch) {
@@ -207,37 +212,40 @@ export class WatchHub {
     return batch;
   }
 
-  /** Reads whole revisions from `from` on. `upTo` is the last revision read in full. */
-  private read(from: number, current: number): { records: KeyValuePair[]; upTo: number } {
-    const records: KeyValuePair[] = [];
-    let bytes = 0;
-    let [main, sub] = [from, 0];
-    while (records.length < CATCH_UP_RECORDS_MAX && bytes < CATCH_UP_BYTES_MAX) {
+  /** Reads whole revisions from `from` on. `upTo` is the last revision read in full: none, where the first takes more turns. */
+  private read(from: number, current: number): { events: Event[]; upTo: number } {
+    const begun = this.begun?.from === from ? this.begun : undefined;
+    this.begun = undefined;
+    const events = begun?.events ?? [];
+    let [main, sub] = [begun?.main ?? from, begun?.sub ?? 0];
+    for (let records = 0, bytes = 0; records < CATCH_UP_RECORDS_MAX && bytes < CATCH_UP_BYTES_MAX;) {
       const more = this.history.records(main, sub, current + 1, RECORDS_PER_READ, CATCH_UP_BYTES_MAX);
-      for (const pair of more) {
-        records.push(pair);
-        bytes += pair.value.length;
+      for (const { key, value } of more) {
+        events.push(eventOf(key, value, mainOf(key)));
+        records++;
+        bytes += value.length;
       }
-      if (more.length < RECORDS_PER_READ && bytes < CATCH_UP_BYTES_MAX) return { records, upTo: current };
+      if (more.length < RECORDS_PER_READ && bytes < CATCH_UP_BYTES_MAX) return { events, upTo: current };
       const { key } = more[more.length - 1]!;
       main = mainOf(key);
       sub = subOf(key) + 1;
     }
-    // the last one may go on: leave it for the next batch, or read the rest where there is nothing else
-    const last = mainOf(records[records.length - 1]!.key);
-    if (mainOf(records[0]!.key) === last) return { records: [...records, ...this.history.records(main, sub, last + 1, 0)], upTo: last };
-    while (mainOf(records[records.length - 1]!.key) === last) records.pop();
-    return { records, upTo: last - 1 };
+    // the last one may go on: leave it for the next batch, or keep it where there is nothing else
+    if (events[0]!.kv!.modRevision === main) {
+      this.begun = { from, main, sub, events };
+      return { events: [], upTo: from - 1 };
+    }
+    while (events[events.length - 1]!.kv!.modRevision === main) events.pop();
+    return { events, upTo: main - 1 };
   }
 
-  /** Gives each watcher of the batch its events of the records. @returns those that got some */
-  private gather(batch: ReadonlySet<Watcher>, records: readonly KeyValuePair[]): Watcher[] {
+  /** Gives each watcher of the batch its events. @returns those that got some */
+  private gather(batch: ReadonlySet<Watcher>, events: readonly Event[]): Watcher[] {
     const touched: Watcher[] = [];
-    for (const { key, value } of records) {
-      const revision = mainOf(key);
-      const event = eventOf(key, value, revision);
-      this.lagging.watching(keyString(event.kv!.key), (watcher) => {
-        if (!batch.has(watcher) || watcher.minRevision > revision) return;
+    for (const event of events) {
+      const { key, modRevision } = event.kv!;
+      this.lagging.watching(keyString(key), (watcher) => {
+        if (!batch.has(watcher) || watcher.minRevision > modRevision) return;
         if (watcher.wants(event) && watcher.gather(event)) touched.push(watcher);
       });
     }

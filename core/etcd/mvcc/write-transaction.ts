@@ -1,9 +1,9 @@
 /** One write transaction: all its changes get one revision, told apart by sub-revisions, and it reads its own writes. */
 import { type Event, Event_EventType, KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
 import { EMPTY } from "../../ground/proto/wire.ts";
 import type { KeyList, LeaseAttachments, RangeOptions, RangeResult, WriteTransaction } from "./api.ts";
-import type { Found, Keyspace } from "./keyspace.ts";
+import type { Keyspace } from "./keyspace.ts";
+import { RangeReader } from "./range-reader.ts";
 
 /** Shared: an array that grows from nothing takes room for sixteen at once, and nearly all transactions change one key. */
 const nothing: never[] = [];
@@ -12,20 +12,6 @@ const noKeys: KeyList = { length: 0, at: () => EMPTY };
 /** More keys than this are deleted in several turns of the event loop, where the store may take them. */
 const DELETES_PER_TURN = 2000;
 
-/** Checks and begins to read for anything that reads at a revision: `current` is the newest one the reader may see. */
-export function findRange(keyspace: Keyspace, key: Buffer, rangeEnd: Buffer, options: RangeOptions, current: number, compacted: number): Found {
-  if (options.revision > current) throw new EtcdError("FutureRevision");
-  const at = options.revision <= 0 ? current : options.revision;
-  if (at < compacted) throw new EtcdError("Compacted");
-  return keyspace.range(key, rangeEnd, at, options);
-}
-
-/** Reads the rest at once. */
-export function whole({ kvs, count, unread }: Found, revision: number): RangeResult {
-  if (unread !== undefined) Array.from(unread.read());
-  return { kvs, count, revision };
-}
-
 export class StoreTransaction implements WriteTransaction {
   /** what was written of each change: most are never looked at again, so they are not decoded */
   private records: Buffer[] = nothing;
@@ -33,6 +19,7 @@ export class StoreTransaction implements WriteTransaction {
   /** of the last deletion, and how many of them, from the end, have no tombstone yet */
   private doomed: KeyList = noKeys;
   private unburied = 0;
+  private reader: RangeReader | undefined;
   puts = 0;
   deletes = 0;
   ranges = 0;
@@ -58,7 +45,7 @@ export class StoreTransaction implements WriteTransaction {
 
   /** Whether there is more left to do than fits into one turn of the event loop. */
   get isLong(): boolean {
-    return this.unburied > 0;
+    return this.unburied > 0 || this.reader?.isDone === false;
   }
 
   /**
@@ -66,6 +53,7 @@ export class StoreTransaction implements WriteTransaction {
    * @param watched its events will be asked for
    */
   work(watched: boolean): void {
+    this.reader?.readOn();
     this.bury(DELETES_PER_TURN);
     if (watched) this.events();
   }
@@ -85,7 +73,8 @@ export class StoreTransaction implements WriteTransaction {
   range(key: Buffer, rangeEnd: Buffer, options: RangeOptions): RangeResult {
     this.ranges++;
     this.bury();
-    return whole(findRange(this.keyspace, key, rangeEnd, options, this.revision(), this.compacted), this.revision());
+    this.reader ??= new RangeReader(this.keyspace, this.compacted);
+    return this.reader.range(key, rangeEnd, options, this.revision());
   }
 
   put(key: Buffer, value: Buffer, lease: bigint): number {
@@ -124,7 +113,7 @@ export class StoreTransaction implements WriteTransaction {
   }
 
   /** Gives so many of the doomed their tombstones; by default all, because what follows in the transaction has to see them. */
-  bury(most = Infinity): void {
+  private bury(most = Infinity): void {
     for (let left = Math.min(most, this.unburied); left > 0; left--) this.deleteOne(this.doomed.at(this.doomed.length - this.unburied--));
   }
 

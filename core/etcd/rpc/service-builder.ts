@@ -6,6 +6,8 @@ import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
 import type * as pb from "../../ground/proto/gen/etcdserverpb.ts";
 import { type Codec, type MethodInfo, WireError } from "../../ground/proto/wire.ts";
 import type { EtcdServer, RequestContext } from "../server/api.ts";
+import { nextTurn } from "../../ground/platform/next-turn.ts";
+import { encodeInTurns } from "../../ground/proto/in-turns.ts";
 import type { RequestStats } from "./request-stats.ts";
 import type { BidirectionalCall, Call, Handler, ServiceTable, StreamCall } from "./service.ts";
 
@@ -86,8 +88,8 @@ export class ServiceBuilder {
         const begun = stats.now();
         const request = decode(requests, bytes);
         this.admit(call, "unary", method, request);
-        const encode = (response: Response): Buffer => {
-          const encoded = responses.encode(finish(response));
+        const encode = (response: Response, encoded = encodeInTurns(responses, finish(response), nextTurn)): Buffer | Promise<Buffer> => {
+          if (encoded instanceof Promise) return encoded.then((whole) => encode(response, whole));
           stats.ended(begun, call, method, request, bytes.length, response, encoded.length);
           return encoded;
         };

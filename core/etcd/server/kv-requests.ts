@@ -1,9 +1,8 @@
 /** Keys and values as clients ask for them (server/etcdserver/v3_server.go; quota checks of api/v3rpc/quota.go). */
 import type { ApplyResponse, ApplyResult } from "../apply/applier.ts";
 import { checkTxnAuth } from "../apply/auth-checks.ts";
-import { rangeOptions, rangeResponse } from "../apply/execute-range.ts";
+import { executeRange } from "../apply/execute-range.ts";
 import { executeReadOnlyTxn, isReadOnlyTxn, isSerializableTxn } from "../apply/execute-txn.ts";
-import type { RangeResult } from "../mvcc/api.ts";
 import { CompactionStoppedError } from "../mvcc/compactor.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
 import { AlarmType } from "../../ground/proto/gen/etcdserverpb.ts";
@@ -48,8 +47,7 @@ export class KvRequests {
     const { state, clock, meters } = this.parts;
     const get = (): pb.RangeResponse | Promise<pb.RangeResponse> => {
       const begun = clock.monotonic();
-      const answer = (found: RangeResult): pb.RangeResponse => {
-        const response = rangeResponse(request, found);
+      const answer = (response: pb.RangeResponse): pb.RangeResponse => {
         meters.server.range.observe((clock.monotonic() - begun) / 1000);
         return response;
       };
@@ -58,7 +56,7 @@ export class KvRequests {
         throw error;
       };
       try {
-        const found = state.store.rangeInTurns(request.key, request.rangeEnd, rangeOptions(request));
+        const found = state.store.inTurns((view) => executeRange(view, request));
         return found instanceof Promise ? found.then(answer, fail) : answer(found);
       } catch (error) {
         return fail(error);
@@ -84,7 +82,7 @@ export class KvRequests {
   async txn(request: pb.TxnRequest, context: RequestContext): Promise<pb.TxnResponse> {
     const { state } = this.parts;
     if (isReadOnlyTxn(request)) {
-      const get = (): pb.TxnResponse => executeReadOnlyTxn(state.store, request);
+      const get = (): pb.TxnResponse | Promise<pb.TxnResponse> => state.store.inTurns((view) => executeReadOnlyTxn(view, request));
       return this.read("readonlyTxn", isSerializableTxn(request), context, (info) => checkTxnAuth(state.auth, info, state.lessor, request), get);
     }
     await checkQuota(this.parts, { put: undefined, txn: request, leaseGrant: undefined });

@@ -80,7 +80,7 @@ export class MemberState {
       leases: lessor,
       meters: options.meters.store,
       hashCompactions: true,
-      deletesInTurns: true,
+      writesInTurns: true,
       warn: (message, detail) => log.warn(message, detail),
       compactions: {
         resumed: (revision) => log.info("resume scheduled compaction", { "scheduled-compact-revision": revision }),

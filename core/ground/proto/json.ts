@@ -26,6 +26,22 @@ export function toJson<T>(codec: Codec<T>, message: T): string {
   return `${text}}`;
 }
 
+/** `toJson` in pieces, of which each element of its own lists is one. */
+export function* jsonPieces<T>(codec: Codec<T>, message: T): Generator<string> {
+  let before = "{";
+  for (const field of codec.fields) {
+    const value = (message as Properties)[field.key];
+    if (value === undefined || isZero(field, value)) continue;
+    before += `"${field.name}":${field.repeated ? "[" : ""}`;
+    for (const item of field.repeated ? (value as unknown[]) : [value]) {
+      yield before + scalarJson(field, item);
+      before = ",";
+    }
+    if (field.repeated) yield "]";
+  }
+  yield before === "{" ? "{}" : "}";
+}
+
 function isZero(field: FieldInfo, value: unknown): boolean {
   if (field.repeated) return (value as unknown[]).length === 0;
   if (field.optional) return false;

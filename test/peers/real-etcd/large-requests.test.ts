@@ -53,9 +53,20 @@ describe(`large requests (${needsRelease(release)})`, () => {
     const revision = await fill(ours, ID);
     await sameRange({});
     await sameRange({ limit: KEYS - 1, sortOrder: pb.RangeRequest_SortOrder.DESCEND, sortTarget: pb.RangeRequest_SortTarget.VALUE });
+    const success = [pb.RequestOp.create({ requestRange: pb.RangeRequest.create(prefix) })];
+    await same(async (client) => pb.ResponseOp.encode((await client.txn({ success })).responses[0]!));
+    const body = JSON.stringify({ key: prefix.key.toString("base64"), range_end: prefix.rangeEnd.toString("base64") });
+    await same(async (client) => {
+      const { kvs } = (await (await fetch(`${client.channel.endpoint}/v3/kv/range`, { method: "POST", body })).json()) as { kvs: unknown };
+      return Buffer.from(JSON.stringify(kvs));
+    });
     const watched = same((client) => eventsFrom(client, revision + 1));
     expect((await ours.leaseRevoke({ ID })).header).toMatchObject({ revision: revision + 1 });
-    expect(await ours.deleteRange(prefix)).toMatchObject({ deleted: KEYS / 2, header: { revision: revision + 2 } });
+    const { kvs } = await clients[1]!.range(prefix);
+    const { prevKvs, ...removal } = await ours.deleteRange({ ...prefix, prevKv: true });
+    expect(removal).toMatchObject({ deleted: KEYS / 2, header: { revision: revision + 2 } });
+    const bytesOf = (pairs: typeof kvs): Buffer => pb.RangeResponse.encode(pb.RangeResponse.create({ kvs: pairs }));
+    expect(bytesOf(prevKvs).equals(bytesOf(kvs))).toBe(true);
     await watched;
     await sameRange({ revision });
     const [own, real] = await Promise.all(clients.map((client) => client.hashKv({ revision: revision + 2 })));

@@ -3,7 +3,8 @@
  * one object, a stream as one `{"result":...}` a line, errors as `{"code":..,"message":..}`.
  */
 import { Code, StatusError } from "../../../ground/proto/errors.ts";
-import { toJson } from "../../../ground/proto/json.ts";
+import { nextTurn } from "../../../ground/platform/next-turn.ts";
+import { jsonPieces, toJson } from "../../../ground/proto/json.ts";
 import type { MethodInfo } from "../../../ground/proto/wire.ts";
 import type { Route, Routes } from "../carrier/route.ts";
 import { statusOf } from "../carrier/exchange.ts";
@@ -61,6 +62,7 @@ export interface GatewayReply {
 /** Answers one request. Never rejects with what the client has done. */
 export type Gateway = (request: GatewayRequest, reply: GatewayReply) => Promise<void>;
 
+const CHARACTERS_PER_TURN = 1024 * 1024;
 const JSON_HEADERS = { "Content-Type": "application/json" };
 const CALL_HEADERS = { ...JSON_HEADERS, "Grpc-Metadata-Content-Type": "application/grpc" };
 
@@ -104,7 +106,7 @@ async function unary(request: GatewayRequest, reply: GatewayReply, method: Metho
   let body = "{}";
   try {
     await call(request, method, service, onlyMessageOf(request.body, method, service.limits), async (bytes) => {
-      body = toJson(method.response, method.response.decode(bytes));
+      body = await jsonInTurns(method, bytes);
     });
   } catch (error) {
     await refuse(reply, statusOf(error));
@@ -112,6 +114,21 @@ async function unary(request: GatewayRequest, reply: GatewayReply, method: Metho
   }
   reply.begin(200, CALL_HEADERS);
   await reply.write(body, true);
+}
+
+/** Raft has its turns while a large range is written out. */
+async function jsonInTurns({ response }: MethodInfo, bytes: Buffer): Promise<string> {
+  const parts: string[] = [];
+  let pieces: string[] = [];
+  let length = 0;
+  for (const piece of jsonPieces(response, response.decode(bytes))) {
+    pieces.push(piece);
+    if ((length += piece.length) < CHARACTERS_PER_TURN) continue;
+    parts.push(pieces.join(""));
+    [pieces, length] = [[], 0];
+    await nextTurn();
+  }
+  return [...parts, ...pieces].join("");
 }
 
 async function stream(request: GatewayRequest, reply: GatewayReply, method: MethodInfo, service: Service): Promise<void> {
