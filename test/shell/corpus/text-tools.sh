@@ -320,3 +320,13 @@ echo one > constructor; echo two > toString; cat constructor toString; wc -l con
 for n in $(seq -w 01 03); do echo "etcd-$n"; done; seq -w 8 -4 004; seq -w 9 10
 ### xargs with a limit of bytes, and with a word that ends its input
 echo one two three | xargs -s 13 echo; echo one two three | xargs -s 12 echo; printf 'a b\nEND c\nd\n' | xargs -E END
+### manifests cut apart by csplit
+printf -- '---\nkind: A\nname: a\n---\nkind: B\n---\nkind: C' > all.yaml
+csplit -z -f doc- -b '%02d.yaml' all.yaml '/^---$/' '{*}'; csplit -s -z -f bare- --suppress-matched all.yaml '/^---$/' '{*}'
+csplit -f lines- all.yaml 2 '{2}'; csplit -f skip- all.yaml '%kind: B%-1' '/kind/+1'
+csplit all.yaml 3 '{*}'; csplit -k -f kept- all.yaml '/kind/' '{5}'; csplit all.yaml 0; csplit all.yaml 4 2; csplit all.yaml '/a'
+### join fills rows up, xargs shows what it runs
+printf 'm1 a b\nm2 c d\n' > one; printf 'm1 x\nm4 y\n' > two
+join -a1 -a2 -e NA -o auto one two; printf 'a b,,c,' | xargs -t -d, -I{} echo '<{}>' 2>&1; printf 'x' | tac -b -s,
+### a range cannot begin where one ends
+echo a-b | grep -E '^[a-z-_]+$'; echo $?; echo a-b | grep -E '^[a-z_-]+$'; [[ a-b =~ ^[a-z\-_]+$ ]]; echo $?; echo a | sed 's/[a-c-e]//'; echo - | grep '[a-c-]'

@@ -19,6 +19,7 @@ export { commands as counts } from "./counts.ts";
 export { commands as cp } from "./cp.ts";
 export { commands as crictl } from "./crictl.ts";
 export { commands as crontab } from "./crontab.ts";
+export { commands as csplit } from "./csplit.ts";
 export { commands as ctr } from "./ctr.ts";
 export { commands as curl } from "./curl/index.ts";
 export { commands as cut } from "./cut.ts";

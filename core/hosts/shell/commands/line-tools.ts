@@ -62,7 +62,7 @@ async function tac(call: Tool): Promise<void> {
     const parts = text.split(end);
     const rest = parts.pop()!;
     call.write(
-      call.has("b")
+      call.has("b") && parts.length > 0
         ? [
             end + rest,
             ...parts

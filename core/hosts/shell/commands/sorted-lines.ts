@@ -113,7 +113,10 @@ async function join(call: Tool): Promise<void> {
     });
   const [a, b] = [await rows(0), await rows(1)];
   const empty = call.value("e") ?? "";
-  const format = call.value("o") === "auto" ? undefined : call.value("o")?.split(/[ ,]+/);
+  /** `auto`: as many fields of each file as its first line has */
+  const fieldsOf = (first: Row | undefined, at: number): string[] =>
+    (first?.fields ?? []).flatMap((_, index) => (index === keys[at] ? [] : `${at + 1}.${index + 1}`));
+  const format = call.value("o") === "auto" ? ["0", ...fieldsOf(a[0], 0), ...fieldsOf(b[0], 1)] : call.value("o")?.split(/[ ,]+/);
   const shown: string[] = [];
   const show = (one: Row | undefined, other: Row | undefined): void => {
     const key = (one ?? other)!.fields[keys[one === undefined ? 1 : 0]!] ?? "";
@@ -125,7 +128,7 @@ async function join(call: Tool): Promise<void> {
     shown.push(fields.map((field) => field || empty).join(separator ?? " ") + end);
   };
   const alone = (file: string): boolean => [...call.values("a"), ...call.values("v")].includes(file);
-  if (call.has("header") && a.length > 0 && b.length > 0) show(a.shift(), b.shift());
+  if (call.has("header") && a.length + b.length > 0) show(a.shift(), b.shift());
   /** lines that were read when the first one without its like was found: nobody minds the order of those */
   let paired: readonly [number, number] | undefined;
   for (let [x, y] = [0, 0]; x < a.length || y < b.length;) {
@@ -149,7 +152,7 @@ async function join(call: Tool): Promise<void> {
   if (paired === undefined || call.has("nocheck-order")) return;
   for (const [at, lines] of [a, b].entries()) {
     const wrong = lines.findIndex((row, index) => index > paired![at]! && lines[index - 1]!.key > row.key);
-    if (wrong > 0) call.fail(`${files[at]!}:${wrong + 1}: is not sorted: ${lines[wrong]!.fields.join(separator ?? " ")}`);
+    if (wrong > 0) call.fail(`${files[at]!}:${wrong + 1}: is not sorted: ${Buffer.from(lines[wrong]!.fields.join(separator ?? " "), "latin1").toString()}`);
   }
   if (call.code !== 0) call.fail("input is not in sorted order");
 }

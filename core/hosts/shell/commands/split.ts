@@ -1,13 +1,10 @@
-/** split and csplit: one file made into several. */
+/** split: one file made into several. */
 import { fileError } from "../../../ground/platform/system-words.ts";
-import { textOf } from "../../../programs/text/bytes.ts";
 import type { Commands } from "./command.ts";
-import { expressionOf } from "./expression-of.ts";
 import { writeMade } from "./made.ts";
 import { bytesOf } from "./sizes.ts";
-import { linesOf, Refusal, type Tool, tool } from "./tool.ts";
+import { Refusal, type Tool, tool } from "./tool.ts";
 import { named, quoted } from "./quoted.ts";
-import { unlinkSync } from "../../../ground/platform/rights/fs.ts";
 
 const SPEC =
   "a,suffix-length: additional-suffix: b,bytes: C,line-bytes: d,numeric-suffixes:: x,hex-suffixes:: e,elide-empty-files l,lines: n,number: t,separator: verbose";
@@ -92,65 +89,4 @@ async function split(call: Tool): Promise<void> {
   }
 }
 
-async function csplit(call: Tool): Promise<void> {
-  const [file, patterns] = [call.operand(0), call.words.slice(1)];
-  if (patterns.length === 0) throw new Refusal(`missing operand after ‘${file}’`, true);
-  const text = await call.text(file).catch((error: unknown) => {
-    throw new Refusal(`cannot open ${quoted(file)} for reading: ${fileError(error)}`);
-  });
-  const lines = linesOf(text).map((line) => `${line}\n`);
-  const made: string[] = [];
-  let from = 0;
-  const put = (to: number): void => {
-    const part = lines.slice(from, to).join("");
-    from = to;
-    if (part === "" && call.has("z")) return;
-    const number = String(made.length).padStart(Number(call.value("n") ?? 2), "0");
-    const format = call.value("b");
-    const name =
-      (call.value("f") ?? "xx") +
-      (format === undefined ? number : format.replace(/%0?(\d*)d/, (_, width: string) => String(made.length).padStart(Number(width), "0")));
-    writeMade(call.io, name, Buffer.from(part, "latin1"));
-    made.push(name);
-    if (!call.has("s")) call.io.stdout.write(`${part.length}\n`);
-  };
-  /** @returns whether the pattern was found */
-  const cut = (pattern: string): boolean => {
-    const [, mark, source, offset] = /^([/%])(.*)\1([+-]?\d+)?$/.exec(pattern) ?? [];
-    if (mark === undefined) {
-      if (!/^\d+$/.test(pattern)) throw new Refusal(`‘${pattern}’: invalid pattern`);
-      if (Number(pattern) > lines.length) return false;
-      put(Number(pattern) - 1);
-      return true;
-    }
-    const expression = expressionOf(source!, { extended: false }, `‘${pattern.replaceAll("\\", "\\\\")}’: invalid regular expression: `);
-    const found = lines.findIndex((line, at) => at >= from + (from > 0 ? 1 : 0) && expression.test(textOf(Buffer.from(line.slice(0, -1), "latin1"))));
-    if (found < 0) return false;
-    if (mark === "%") from = found + Number(offset ?? 0);
-    else put(found + Number(offset ?? 0));
-    return true;
-  };
-  const missing = (pattern: string, repeat = ""): never => {
-    put(lines.length);
-    if (!call.has("k")) for (const name of made) unlinkSync(call.io.path(name));
-    throw new Refusal(`‘${pattern}’: ${/^\d/.test(pattern) ? "line number out of range" : "match not found"}${repeat}`);
-  };
-  for (const [at, pattern] of patterns.entries()) {
-    const [, count] = /^\{(\d+|\*)\}$/.exec(pattern) ?? [];
-    const repeated = patterns[at - 1];
-    if (count === undefined || repeated === undefined) {
-      if (!cut(pattern)) missing(pattern);
-    } else
-      for (let time = 1; count === "*" || time <= Number(count); time++) {
-        if (cut(repeated)) continue;
-        if (count === "*") break;
-        missing(repeated, ` on repetition ${time}`);
-      }
-  }
-  put(lines.length);
-}
-
-export const commands: Commands = {
-  split: tool("split", SPEC, split),
-  csplit: tool("csplit", "b,suffix-format: f,prefix: k,keep-files n,digits: s,quiet,silent z,elide-empty-files", csplit),
-};
+export const commands: Commands = { split: tool("split", SPEC, split) };

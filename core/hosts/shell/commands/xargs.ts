@@ -4,6 +4,7 @@ import type { Commands, ShellCommand } from "./command.ts";
 import { piecesOf } from "./pieces.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { named } from "./quoted.ts";
 
 interface Options {
   /** ends a word; undefined: blanks, and quotes count */
@@ -89,7 +90,7 @@ function rounds(text: string, options: Options): string[][] | undefined {
               line.trimStart().replace(/\\(.)|"([^"]*)"|'([^']*)'/g, (_, char?: string, double?: string, single?: string) => char ?? double ?? single ?? ""),
             )
         : text.split(end);
-    return each.filter((line) => line !== "").map((line) => [line]);
+    return each.filter((line, at) => line !== "" || (end !== undefined && at < each.length - 1)).map((line) => [line]);
   }
   const read =
     end === undefined
@@ -144,7 +145,7 @@ const xargs: ShellCommand = async (io, shell) => {
     while (next < made.length && !io.signal.aborted && status < 124) {
       const words = made[next++]!;
       const argv = place === undefined ? [...command, ...words] : command.map((word) => word.replaceAll(place, words[0]!));
-      if (shown) io.stderr.write(`${argv.join(" ")}\n`);
+      if (shown) io.stderr.write(`${argv.map(named).join(" ")}\n`);
       const code = (await io.spawn?.(argv, {}, options.file === undefined ? nothing : {})) ?? 127;
       if (code === 126 || code === 127) status = code;
       else if (code === 255) {
