@@ -75,6 +75,17 @@ describe("a large range", () => {
     expect(seen).toEqual(pairs);
   });
 
+  it("is not begun before an earlier one is whole", async () => {
+    const { store } = await filled();
+    let second: RangeResult | undefined;
+    const both = [store.inTurns((view) => view.range(...all, later)), store.inTurns((view) => (second = view.range(...all, later)))];
+    const unread = (): number => second!.kvs.filter(({ key }) => key.length === 0).length;
+    const atFirst = unread();
+    await both[0];
+    expect([atFirst > 0, unread()]).toEqual([true, atFirst]);
+    expect(show(await both[1]!)).toEqual(pairs);
+  });
+
   it("ends with the store", async () => {
     const { store } = await filled();
     const reading = store.inTurns((view) => view.range(...all, later));

@@ -73,6 +73,8 @@ export class MvccStore implements Store {
   private readonly listeners = new Set<(revision: number, events: readonly Event[]) => void>();
   /** hashes and large ranges under way: no compaction that comes meanwhile deletes before they are done */
   private readonly reading = new Set<Promise<unknown>>();
+  /** Large ranges are filled one after the other: twenty at once would all be in memory, and all be late. */
+  private lastRead: Promise<unknown> = Promise.resolve();
   private closed = false;
   private storedHashes: KvHash[] = [];
   private readonly meters: StoreMeters;
@@ -128,7 +130,9 @@ export class MvccStore implements Store {
       },
     });
     if (reader.isDone) return answer;
-    return this.undisturbed(this.readInTurns(reader)).then((whole) => (whole ? answer : this.inTurns(read)));
+    const reading = this.readInTurns(reader, this.lastRead);
+    this.lastRead = Promise.allSettled([reading]);
+    return this.undisturbed(reading).then((whole) => (whole ? answer : this.inTurns(read)));
   }
 
   write(): WriteTransaction {
@@ -208,8 +212,9 @@ export class MvccStore implements Store {
   }
 
   /** @returns false: a received database has taken the place of the one that it began with */
-  private async readInTurns(reader: RangeReader): Promise<boolean> {
+  private async readInTurns(reader: RangeReader, before: Promise<unknown>): Promise<boolean> {
     const { keyspace } = this;
+    await before;
     for (; !reader.isDone; reader.readOn()) {
       await nextTurn();
       if (this.closed) throw new EtcdError("Stopped");
