@@ -7,7 +7,7 @@ import type { RangeResult, WriteTransaction } from "./api.ts";
 import { openStore } from "./store.ts";
 import { MemoryBackend } from "./testing/memory-backend.ts";
 
-const KEYS = 7000;
+const KEYS = 10_500;
 const LEASE = 7n;
 const all = [Buffer.of(0), Buffer.of(0)] as const;
 const now = { limit: 0, revision: 0, countOnly: false };
@@ -21,7 +21,15 @@ const show = ({ kvs }: RangeResult): string[] => kvs.map(({ key, value }) => `${
 async function filled(writesInTurns = true) {
   const backend = new MemoryBackend();
   const leases = new Lessor({ backend, clock: nodeClock, minTtlSeconds: 2 });
-  const store = await openStore({ backend, clock: nodeClock, leases, compactionPauseMs: 0, compactionBatchLimit: 10 * KEYS, writesInTurns });
+  const store = await openStore({
+    backend,
+    clock: nodeClock,
+    leases,
+    compactionPauseMs: 0,
+    compactionBatchLimit: 10 * KEYS,
+    valueCacheBytes: 0,
+    writesInTurns,
+  });
   const write = <T>(changes: (transaction: WriteTransaction) => T): T => {
     const transaction = store.write();
     const result = changes(transaction);

@@ -7,8 +7,8 @@ import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { RecordSlab } from "./record-slab.ts";
 import { REVISION_BYTES, writeRevision } from "./revision.ts";
 
-/** What is read at one go. */
-const RECORDS_PER_TURN = 2000;
+/** What is read at one go. The first such part of a range is kept in the cache, as all of a small one is. */
+const RECORDS_PER_TURN = 10_000;
 const BYTES_PER_TURN = 4 * 1024 * 1024;
 /** A record's number and the low bits of its revision make one double, and doubles are sorted without a function to call. */
 const NUMBERS = 2 ** 28;
