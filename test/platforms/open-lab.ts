@@ -58,7 +58,13 @@ export class OpenLab {
 
   /** Types a line again until it says that. */
   async until(line: string, says: RegExp | string): Promise<void> {
-    await vi.waitFor(async () => expect(await this.type(line)).toMatch(says), { ...PATIENT, interval: 500 });
+    try {
+      await vi.waitFor(async () => expect(await this.type(line)).toMatch(says), { ...PATIENT, interval: 500 });
+    } catch (cause) {
+      const members = [...this.members.values()].map(({ host, process }) => `${host} ${process}`).join(", ");
+      const logs = await this.type("journalctl -n 20 --no-pager; tail -n 20 /var/log/containers/etcd-*").catch(() => "");
+      throw new Error(`${line} never said ${String(says)}; ${members}\n${logs}`, { cause });
+    }
   }
 
   async leader(): Promise<string> {
