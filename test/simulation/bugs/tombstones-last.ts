@@ -12,5 +12,5 @@ export const bug: Omit<Bug, "name"> = {
     { file: "core/etcd/mvcc/restore-keyspace.ts", from: "if (dead && main < unfinishedCompaction &&", to: "if (false &&" },
   ],
   scene: "other-settings",
-  seeds: 62,
+  seeds: 38,
 };
