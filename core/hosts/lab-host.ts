@@ -354,9 +354,8 @@ export class LabHostMachine implements ShellHost {
   }
 
   async restartMember(): Promise<void> {
-    if (!this.memberIsPod && !this.off) return this.services.restart("etcd");
-    await this.pods?.stopMember();
-    await this.startMember();
+    if (this.off) throw new UnitError(1, `${this.name} is switched off`);
+    return this.pods?.restartMember() ?? this.services.restart("etcd");
   }
 
   /** @throws UnitError */

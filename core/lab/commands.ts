@@ -6,7 +6,7 @@ import type { LabsCommands } from "./contract/labs.ts";
 import { UnitError } from "../hosts/shell/world.ts";
 import type { LabHostMachine } from "../hosts/lab-host.ts";
 import type { DataDir } from "./disk/data-dir.ts";
-import type { LabFaults } from "./faults/lab-faults.ts";
+import type { LabFaults, Note } from "./faults/lab-faults.ts";
 import type { Mail } from "./faults/mail.ts";
 import type { Keys } from "./keys/keys.ts";
 import type { LabTerminals } from "./lab-terminals.ts";
@@ -33,6 +33,8 @@ export interface CommandedLab {
   readonly lookouts: Lookouts;
   readonly registry: Registry;
   readonly terminals: LabTerminals;
+  /** A line for the timeline. */
+  note(event: Note): void;
   /** @throws CommandError "unknown-host" */
   machine(name: string): LabHostMachine;
 }
@@ -49,9 +51,9 @@ const handlers: Handlers = {
   "member.resume": (lab, { host }) => done(lab.faults.resume(host)),
   "member.stop": async (lab, { host }) => done(await lab.machine(host).stopMember()),
   // a member without a quorum takes long to be ready; the window sees by itself when it is
-  "member.start": (lab, { host }) => started(lab.machine(host).startMember()),
-  "member.restart": (lab, { host }) => started(lab.machine(host).restartMember()),
-  "part.turn": (lab, { host, part, on }) => started(lab.machine(host).turnPart(part, on)),
+  "member.start": (lab, { host }) => begun(lab, host, "etcd was not started", lab.machine(host).startMember()),
+  "member.restart": (lab, { host }) => begun(lab, host, "etcd was not restarted", lab.machine(host).restartMember()),
+  "part.turn": (lab, { host, part, on }) => begun(lab, host, `${part} was not ${on ? "started" : "stopped"}`, lab.machine(host).turnPart(part, on)),
   "fault.part": (lab, { host, part }) => lab.faults.misconfigure(host, part),
   "fault.link": (lab, { from, to, kind, amount }) => lab.faults.link(from, to, kind, amount),
   "fault.disk": (lab, { host, kind, amount }) => lab.faults.disk(host, kind, amount),
@@ -113,11 +115,15 @@ const handlers: Handlers = {
   "terminal.close": async (lab, { id }) => done(await lab.terminals.close(id)),
 };
 
-/** Answers at once unless it fails at once. */
-async function started(start: Promise<void>): Promise<null> {
+/** Answers at once. A failure that comes later than the answer stands in the timeline. */
+async function begun(lab: CommandedLab, host: string, otherwise: string, work: Promise<void>): Promise<null> {
+  const { files } = lab.machine(host);
   const soon = new Promise<void>((resolve) => setTimeout(resolve, 300).unref());
-  await Promise.race([start, soon]);
-  start.catch(() => undefined);
+  await Promise.race([work, soon]);
+  work.catch((error: Error) => {
+    const why = files.shownText(error.message).split("\n")[0]!;
+    lab.note({ host, kind: "service", text: `${otherwise}: ${why}`, tone: "bad" });
+  });
   return null;
 }
 

@@ -494,7 +494,7 @@ export class Lab implements LabHost, CommandedLab {
     else this.logs.follow(this.machine(host), on);
   }
 
-  private note(event: Note): void {
+  note(event: Note): void {
     const known = event.host === "" ? undefined : this.hosts.find((host) => host.name === event.host);
     this.seen.timeline.add({ at: this.options.clock.now(), term: known?.view().raft?.term ?? 0, what: "", peer: "", ...event });
   }

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
-import type { ShellWorld } from "../shell/world.ts";
+import { type ShellWorld, UnitError } from "../shell/world.ts";
 import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-launch.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService } from "../units/service-runner.ts";
@@ -40,6 +40,7 @@ export class KubeadmHost {
   readonly runtime: ContainerRuntime;
   readonly manifests: Manifests;
   readonly desk: LabContainerDesk;
+  private closed = false;
 
   constructor(private readonly options: KubeadmHostOptions) {
     const { tree, clock, host } = options;
@@ -92,19 +93,30 @@ export class KubeadmHost {
     return tree.shown(found.tree.real(inside));
   }
 
-  /** @throws UnitError where nobody would see it */
+  /** @throws UnitError where nobody would see it, or etcd goes on running */
   async stopMember(): Promise<void> {
     this.manifests.park("etcd");
-    await this.until(() => !this.options.memberRuns());
+    await this.until(false, "etcd still runs, though its manifest has left the kubelet's folder");
   }
 
   /** @throws UnitError */
   async startMember(): Promise<void> {
     this.manifests.bringBack("etcd");
-    await this.until(this.options.memberRuns);
+    await this.until(true, "the kubelet has not started etcd");
+  }
+
+  /** Its manifest is back in the end, also where etcd outlasts the wait. @throws UnitError */
+  async restartMember(): Promise<void> {
+    try {
+      await this.stopMember();
+    } finally {
+      this.manifests.bringBack("etcd");
+    }
+    await this.startMember();
   }
 
   async close(graceMs: number, spared?: string): Promise<void> {
+    this.closed = true;
     await this.runtime.close(graceMs, spared);
   }
 
@@ -113,10 +125,14 @@ export class KubeadmHost {
     await this.runtime.stopAll(graceMs);
   }
 
-  private async until(holds: () => boolean): Promise<void> {
-    const { clock } = this.options;
+  private async until(runs: boolean, otherwise: string): Promise<void> {
+    const { clock, memberRuns } = this.options;
     const deadline = clock.monotonic() + WAIT_MS;
-    while (!holds() && clock.monotonic() < deadline) await new Promise<void>((resolve) => clock.after(POLL_MS, resolve));
+    // nobody starts it in a lab that closes
+    while (memberRuns() !== runs && !(runs && this.closed)) {
+      if (clock.monotonic() >= deadline) throw new UnitError(1, `after ${WAIT_MS / 1000} s ${otherwise}: see journalctl -u kubelet`);
+      await new Promise<void>((resolve) => clock.after(POLL_MS, resolve));
+    }
   }
 
   private member(): { readonly command: readonly string[]; readonly env: Readonly<Record<string, string>>; readonly tree: MountedTree } | undefined {

@@ -6,7 +6,7 @@ import type { ProgramIo } from "../../programs/program.ts";
 import type { ShellControl } from "./commands/command.ts";
 import type { RestoreCommand } from "./remarks/correction.ts";
 import { whenReady } from "./static-pods.ts";
-import type { ShellHost } from "./world.ts";
+import { type ShellHost, UnitError } from "./world.ts";
 import { existsSync, renameSync } from "../../ground/platform/rights/fs.ts";
 
 /** Does on the other hosts what `restore` has just done on this one. */
@@ -84,25 +84,44 @@ export function startsEtcd(words: readonly string[]): boolean {
 
 /** The start of a restored cluster: data folders change places while no member runs, then all start together. */
 export class StagedStart {
-  private constructor(private readonly others: Promise<PromiseSettledResult<void>[]>) {}
+  private constructor(private readonly others: Promise<boolean>) {}
 
-  /** Undefined when nothing is staged. */
+  /** Undefined when nothing is staged, or a member cannot be stopped: then the restore waits for the next start. */
   static async begin(shell: ShellControl): Promise<StagedStart | undefined> {
     const staged = shell.world.memory.stagedRestore;
     if (staged === undefined) return undefined;
     shell.world.memory.stagedRestore = undefined;
     const hosts = Object.keys(staged.folders).map((name) => shell.world.host(name)!);
     if (hosts.some((host) => !existsSync(host.files.real(staged.folders[host.name]!)))) return undefined;
-    await Promise.all(hosts.map((host) => stop(host)));
+    if (!(await onEach(shell, hosts, "stopped", stop))) {
+      shell.remark("no data folder was replaced by the restored one: the next start of etcd tries again");
+      shell.world.memory.stagedRestore = staged;
+      return undefined;
+    }
     for (const host of hosts) shell.remark(takePlace(host, staged.folders[host.name]!));
     // where the kubelet starts etcd, the line that asks its unit for it does nothing
     const others = hosts.filter((host) => host !== shell.host || host.memberIsPod === true);
-    return new StagedStart(Promise.allSettled(others.map((host) => start(host))));
+    return new StagedStart(onEach(shell, others, "started", start));
   }
 
   async finish(): Promise<void> {
     await this.others;
   }
+}
+
+/** @returns whether it was done everywhere; a remark tells of each host where it was not */
+async function onEach(shell: ShellControl, hosts: readonly ShellHost[], what: string, act: (host: ShellHost) => Promise<void>): Promise<boolean> {
+  const tryOn = async (host: ShellHost): Promise<boolean> => {
+    try {
+      await act(host);
+      return true;
+    } catch (error) {
+      const why = error instanceof UnitError ? error.message : host.files.shownText(String(error));
+      shell.remark(`etcd on ${host.name} was not ${what}: ${why.split("\n")[0]!}`);
+      return false;
+    }
+  };
+  return (await Promise.all(hosts.map(tryOn))).every(Boolean);
 }
 
 function stop(host: ShellHost): Promise<void> {

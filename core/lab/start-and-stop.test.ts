@@ -1,0 +1,95 @@
+/** A member that does not start or end when it is asked to: whoever asked is told, however late, and its data stays where it is. */
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { nodeClock } from "../ground/platform/node/clock.ts";
+import { runScript } from "../hosts/shell/script-runner.ts";
+import { CapturingTerminal } from "../hosts/shell/terminal.ts";
+import type { LabShape } from "./contract/labs.ts";
+import { createLab } from "./lab.ts";
+import { fakeMembers } from "./testing/fake-members.ts";
+
+const MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
+/** Tests that run beside these take the lowest block of addresses that is free. */
+const OTHER_BLOCKS = new Set(Array.from({ length: 35 }, (_, at) => at + 1));
+const PATIENT = { timeout: 20_000 };
+
+async function open(flavour: LabShape["flavour"]) {
+  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-starts-"));
+  const members = fakeMembers();
+  let skipped = 0;
+  const lab = await createLab({
+    folder,
+    name: "lab",
+    otherBlocks: OTHER_BLOCKS,
+    members: 1,
+    shape: { voters: 1, learners: 0, spare: 0, tls: true, auth: false, etcd: "3.7", flags: "3.6", flavour, kubernetes: flavour === "kubeadm" },
+    version: "0",
+    clock: { ...nodeClock, monotonic: () => nodeClock.monotonic() + skipped },
+    spawnMember: members.spawn,
+    etcdProgram: "/nowhere/etcd",
+    programs: {},
+  });
+  onTestFinished(async () => {
+    await lab.close("discard");
+    rmSync(folder, { recursive: true, force: true });
+  });
+  lab.start();
+  const host = lab.machine("m1");
+  await expect.poll(() => host.view().process, PATIENT).toBe("running");
+  const type = async (line: string): Promise<string> => {
+    const terminal = new CapturingTerminal();
+    await runScript(line, { world: lab.world, host, terminal }, new AbortController().signal);
+    return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
+  };
+  const failures = () => lab.snapshot().state.timeline.flatMap(({ text, tone }) => (tone === "bad" ? [text] : []));
+  const etcd = members.started.find(({ pid }) => pid === host.member.pid)!;
+  return { lab, host, etcd, type, failures, skipMinute: () => (skipped += 60_000) };
+}
+
+it("a unit that fails after the window's answer is told in the timeline", async () => {
+  const { lab, type, failures } = await open("systemd");
+  await type(`mkdir -p /etc/systemd/system/etcd.service.d; cd /etc/systemd/system/etcd.service.d
+    printf '[Service]\\nRestart=no\\nExecStartPre=/bin/sh -c "until test -e /tmp/now; do sleep 0.05; done; false"\\n' > late.conf; systemctl daemon-reload`);
+  await lab.execute("member.restart", { host: "m1" });
+  await type("touch /tmp/now");
+  await expect.poll(failures, PATIENT).toContainEqual(expect.stringMatching(/^etcd was not restarted: Job for etcd.service failed/));
+});
+
+it("so is a pod that the kubelet never starts", async () => {
+  const { lab, type, failures, skipMinute } = await open("kubeadm");
+  await lab.execute("member.stop", { host: "m1" });
+  await type("sed -i 's/^kind: Pod/kind: Podd/' /etc/kubernetes/etcd.yaml");
+  await lab.execute("member.start", { host: "m1" });
+  skipMinute();
+  await expect.poll(failures, PATIENT).toContain("etcd was not started: after 45 s the kubelet has not started etcd: see journalctl -u kubelet");
+});
+
+it("a pod that outlasts its restart is told of, and has its manifest back", async () => {
+  const { lab, host, etcd, failures, skipMinute } = await open("kubeadm");
+  etcd.kill = () => true;
+  await lab.execute("member.restart", { host: "m1" });
+  expect(existsSync(host.files.real(MANIFEST))).toBe(false);
+  skipMinute();
+  await expect.poll(failures, PATIENT).toContainEqual(expect.stringMatching(/^etcd was not restarted: after 45 s etcd still runs/));
+  etcd.end(0, null);
+  await expect.poll(() => host.view(), PATIENT).toMatchObject({ process: "running", pid: expect.toSatisfy((pid) => pid !== etcd.pid) as unknown });
+});
+
+it("a restored folder does not take the place of one whose member cannot be stopped, but at the next start", async () => {
+  const { lab, host, type } = await open("kubeadm");
+  const mark = (folder: string): string => host.files.real(`${folder}/mark`);
+  for (const folder of ["/var/lib/etcd", "/root/m1.etcd"]) {
+    mkdirSync(host.files.real(folder), { recursive: true });
+    writeFileSync(mark(folder), folder);
+  }
+  lab.world.memory.stagedRestore = { by: "m1", file: "snapshot.db", folders: { m1: "/root/m1.etcd" } };
+  await type("systemctl stop kubelet");
+  expect(await type("systemctl start etcd")).toMatch(/etcd on m1 was not stopped: kubelet does not run.*\n.*no data folder was replaced/);
+  expect(readFileSync(mark("/var/lib/etcd"), "utf8")).toBe("/var/lib/etcd");
+  await type("systemctl start kubelet");
+  void type("systemctl start etcd");
+  await expect.poll(() => readFileSync(mark("/var/lib/etcd"), "utf8"), PATIENT).toBe("/root/m1.etcd");
+  expect(readFileSync(mark("/var/lib/etcd.before-restore"), "utf8")).toBe("/var/lib/etcd");
+});
