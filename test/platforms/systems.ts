@@ -39,7 +39,8 @@ export class Laptop {
     // as /tmp and /var are there
     if (place !== home) symlinkSync(place, home);
     this.command = wine?.node ?? [process.execPath, ...(isEmulated ? ["--require", join(import.meta.dirname, "emulation", `${platform}.cjs`)] : [])];
-    this.env = { ...process.env, HOME: home, LOCALAPPDATA: home, TMPDIR: home };
+    // Wine finds its server by TMPDIR
+    this.env = { ...process.env, HOME: home, LOCALAPPDATA: home, ...(wine === undefined && { TMPDIR: home }) };
   }
 
   /** A path that a program has told, for the tests. */
