@@ -6,6 +6,7 @@ import type { Backend } from "../backend/backend.ts";
 import type { LeaseAttachments, Store } from "../mvcc/api.ts";
 import { keyBytes, keyString } from "../mvcc/key-range.ts";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import { firstSorted } from "../../ground/platform/long-lists.ts";
 import { LeaseMeters } from "../../ground/platform/meters.ts";
 import { EtcdError } from "../../ground/proto/errors.ts";
 import { DueQueue } from "./due-queue.ts";
@@ -160,12 +161,12 @@ export class Lessor implements LeaseAttachments {
     keysMost: number,
   ): { readonly id: bigint; readonly grantedTtlSeconds: number; readonly leftMs: number; readonly keys: readonly Buffer[]; readonly keyCount: number }[] {
     const nowMs = this.now();
-    const leases = [...this.leases.values()].sort((a, b) => a.leftMs(nowMs) - b.leftMs(nowMs) || 0).slice(0, most);
+    const leases = firstSorted(this.leases.values(), most, (a, b) => a.leftMs(nowMs) - b.leftMs(nowMs) || 0);
     return leases.map((lease) => ({
       id: lease.id,
       grantedTtlSeconds: lease.ttlSeconds,
       leftMs: lease.leftMs(nowMs),
-      keys: [...lease.keys].sort().slice(0, keysMost).map(keyBytes),
+      keys: firstSorted(lease.keys, keysMost, (a, b) => (a < b ? -1 : 1)).map(keyBytes),
       keyCount: lease.keys.size,
     }));
   }

@@ -13,3 +13,16 @@ export function largest(numbers: Iterable<number>, least = 0): number {
   for (const number of numbers) if (number > found) found = number;
   return found;
 }
+
+/** The first `count` of what `sort(compare)` would give, without sorting the others. */
+export function firstSorted<T>(items: Iterable<T>, count: number, compare: (one: T, other: T) => number): T[] {
+  const kept: T[] = [];
+  let bar: T | undefined;
+  for (const item of items) {
+    if (bar !== undefined && compare(item, bar) >= 0) continue;
+    if (kept.push(item) < 2 * count) continue;
+    kept.sort(compare).length = count;
+    bar = kept.at(-1);
+  }
+  return kept.sort(compare).slice(0, count);
+}
