@@ -16,6 +16,7 @@ import type { Transaction } from "./transaction.ts";
  */
 function* check(database: Database, transaction: Transaction): IterableIterator<string> {
   const walk = new CheckWalk(database, transaction);
+  yield* walk.freelist();
   yield* walk.bucket(transaction.root.rootPgid);
   yield* walk.accounts();
 }
@@ -33,6 +34,7 @@ export function problemsOf(database: Database): string[] {
 class CheckWalk {
   private readonly reached = new PageSet();
   private readonly hwm: number;
+  private stored: ReadonlySet<number> | undefined;
 
   constructor(
     private readonly database: Database,
@@ -40,6 +42,18 @@ class CheckWalk {
   ) {
     this.hwm = transaction.meta.hwm;
     this.reached.addRange(0, 2);
+  }
+
+  /** The stored one, where there is one. */
+  *freelist(): IterableIterator<string> {
+    const { freelist } = this.transaction.meta;
+    if (freelist === undefined) return;
+    try {
+      this.reached.addRange(freelist, this.database.pagesOf(freelist));
+      this.stored = new Set(this.database.storedFreePages());
+    } catch (error) {
+      yield sentence(error);
+    }
   }
 
   /** One bucket's tree, then the buckets nested in it. */
@@ -53,18 +67,12 @@ class CheckWalk {
 
   /** Pages below hwm that nobody uses and that are not free. */
   *accounts(): IterableIterator<string> {
-    const { freelist } = this.transaction.meta;
-    if (freelist !== undefined) {
-      try {
-        this.reached.addRange(freelist, this.database.pagesOf(freelist));
-      } catch (error) {
-        yield sentence(error);
-      }
-    }
-    for (let id = 2; id < this.hwm; id++) {
-      // read-only and without a stored freelist, free pages are just those that nobody uses
-      if (!this.reached.has(id) && this.database.isFree(id) === false) yield `page ${id}: unreachable unfreed`;
-    }
+    for (let id = 2; id < this.hwm; id++) if (!this.reached.has(id) && this.isFree(id) === false) yield `page ${id}: unreachable unfreed`;
+  }
+
+  /** undefined read-only and without a stored freelist: free pages are just those that nobody uses */
+  private isFree(id: number): boolean | undefined {
+    return this.database.isFree(id) ?? this.stored?.has(id);
   }
 
   private *pages(stack: readonly number[], nested: number[]): IterableIterator<string> {
@@ -90,7 +98,7 @@ class CheckWalk {
       }
     }
     this.reached.addRange(id, page.overflow + 1);
-    if (this.database.isFree(id) === true) yield `page ${id}: reachable freed`;
+    if (this.isFree(id) === true) yield `page ${id}: reachable freed`;
     // a page met before has been followed before; following it again could go round for ever
     if (again) return;
     for (let index = 0; index < page.count; index++) {

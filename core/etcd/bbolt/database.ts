@@ -117,6 +117,11 @@ export class Database {
     return this.freelist?.has(id);
   }
 
+  /** What the file's own freelist names; undefined where it stores none, as etcd's on Linux. @throws BboltError */
+  storedFreePages(): number[] | undefined {
+    return storedFreePages(this.store, this.current);
+  }
+
   /** Number of pages of the one at `id`, which may be of any type. */
   pagesOf(id: number): number {
     return this.store.pagesOf(id, this.current.hwm);
@@ -253,8 +258,11 @@ async function metaOf(file: DiskFile, path: string, options: DatabaseOptions): P
   return findMeta(file, path);
 }
 
+function storedFreePages(store: PageStore, { freelist, hwm, pageSize }: Meta): number[] | undefined {
+  return freelist === undefined ? undefined : decodeFreelist(store.readWhole(freelist, hwm), freelist, hwm, store.path, freelist * pageSize);
+}
+
 async function loadFreelist(file: DiskFile, store: PageStore, path: string, meta: Meta): Promise<Freelist> {
-  if (meta.freelist === undefined) return new Freelist(unreachedSpans(await reachablePages(file, path, meta), meta.hwm));
-  const data = store.readWhole(meta.freelist, meta.hwm);
-  return new Freelist(spansOf(decodeFreelist(data, meta.freelist, meta.hwm, path, meta.freelist * meta.pageSize)));
+  const stored = storedFreePages(store, meta);
+  return new Freelist(stored === undefined ? unreachedSpans(await reachablePages(file, path, meta), meta.hwm) : spansOf(stored));
 }

@@ -14,3 +14,8 @@ export function consistentIndexOf(backend: Backend): number {
 export function consistentTermOf(backend: Backend): number | undefined {
   return readNumber64(backend, "meta", termKey);
 }
+
+/** Keys that differ between members that hold the same data: no hash of a database counts them. */
+export function isMembersOwn(bucket: string, key: Buffer): boolean {
+  return bucket === "meta" && ["consistent_index", "term", "storageVersion"].includes(key.toString());
+}

@@ -9,13 +9,11 @@ import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { detectSchema } from "./schema-version.ts";
 import { clusterVersionOf, compareVersions, downgradeTargetOf, parseVersion, printVersion } from "./semver.ts";
+import { isMembersOwn } from "./database-marks.ts";
 import { isSince37, minorOf } from "../../ground/platform/etcd-versions.ts";
 
 /** As a client's own deadline; etcd waits as long as the call lives. */
 const MOVE_LEADER_MAX_MS = 60_000;
-
-/** Keys that differ between members that hold the same data. */
-const notHashed = new Set(["consistent_index", "term", "storageVersion"]);
 
 export class MaintenanceRequests {
   constructor(private readonly parts: MemberParts) {}
@@ -77,7 +75,7 @@ export class MaintenanceRequests {
   async hash(): Promise<pb.HashResponse> {
     const { state, meters, clock } = this.parts;
     const begun = clock.monotonic();
-    const hash = await state.withDatabase((backend) => backend.hash((bucket, key) => bucket === "meta" && notHashed.has(key.toString())));
+    const hash = await state.withDatabase((backend) => backend.hash(isMembersOwn));
     meters.store.hash.observe((clock.monotonic() - begun) / 1000);
     return pb.HashResponse.create({ hash });
   }
