@@ -95,6 +95,14 @@ describe("what would have no end is refused", () => {
     expect(ran).toEqual({ code: 0, out: "1100\n", err: "" });
   });
 
+  it.each([
+    ["grep -P '(a+)+b'", "grep: (standard input)", "2"],
+    [String.raw`sed -E 's/(a*)*\1b//'`, "sed", "1"],
+  ])("%s gives up where it would try for ever", async (line, who, code) => {
+    const ran = await runLines(world, `echo ${"a".repeat(60)} | ${line}; echo $?`);
+    expect(ran).toMatchObject({ out: `${code}\n`, err: `${who}: exceeded the backtracking limit: the expression can be read in too many ways\n` });
+  });
+
   it("answers at once where a pattern has many ways to fail, and draws from a range without making it", async () => {
     const { out } = await runLines(world, `[[ ${"a".repeat(60)} =~ (a+)+b ]]; echo $?`, "shuf -i 1000000000-9999999999 -n 1");
     expect(out).toMatch(/^1\n\d{10}\n$/);

@@ -1,9 +1,10 @@
 /** An expression that finds what POSIX means: of all matches that begin first, the longest. */
 import { AllWays, partsOf } from "./all-ways.ts";
 import { isAmbiguous } from "./ambiguity.ts";
+import { boundedExpression } from "./bounded.ts";
 import { ExpressionError } from "./expression-error.ts";
 import { translate } from "./regular-expressions.ts";
-import { treeOf } from "./tree.ts";
+import { REPEATED_GROUP, treeOf } from "./tree.ts";
 
 export interface Source {
   readonly source: string;
@@ -11,8 +12,6 @@ export interface Source {
   readonly flags: string;
   readonly mayFallShort: boolean;
 }
-
-const REPEATED_GROUP = /\)[*+{]/;
 
 /** More lengths than this are not kept. */
 const LENGTHS_MAX = 1000;
@@ -24,13 +23,17 @@ class Side {
   private readonly longer = new Map<string, RegExp>();
   /** for an expression on which the engine could work for ever, such as `(a+)+b` */
   private readonly ways: AllWays | undefined;
+  /** it may be such a one, and has a back reference, which those cannot follow */
+  private readonly isBounded: boolean;
 
   constructor(
     private readonly from: Source,
     private readonly wide: boolean,
   ) {
+    const repeats = REPEATED_GROUP.test(from.source);
+    const tree = repeats ? treeOf(from.source) : undefined;
+    this.isBounded = repeats && tree === undefined;
     this.tester = this.made(from.source, "");
-    const tree = REPEATED_GROUP.test(from.source) ? treeOf(from.source) : undefined;
     if (tree !== undefined && isAmbiguous(tree, from.flags.includes("i"))) this.ways = new AllWays(tree, `${from.flags}${wide ? "u" : ""}`);
   }
 
@@ -95,7 +98,7 @@ class Side {
 
   private made(source: string, flags: string): RegExp {
     try {
-      return new RegExp(source, `${this.from.flags}${flags}${this.wide ? "u" : ""}`);
+      return (this.isBounded ? boundedExpression : RegExp)(source, `${this.from.flags}${flags}${this.wide ? "u" : ""}`);
     } catch {
       throw new ExpressionError("Regular expression too big");
     }

@@ -1,5 +1,6 @@
 /** Perl's expressions as JavaScript's. What JavaScript cannot say, such as recursion, is refused. */
 import { classNamed } from "./characters.ts";
+import { boundedExpression } from "./bounded.ts";
 import { ExpressionError } from "./expression-error.ts";
 
 /** Letters behind a backslash that JavaScript knows in another way, or means otherwise. */
@@ -241,10 +242,10 @@ export class PerlExpression {
     const source = around(new PerlTranslator(text).translate());
     const flags = ignoresCase ? "ui" : "u";
     try {
-      this.tester = new RegExp(source, flags);
+      this.tester = boundedExpression(source, flags);
       // where `\K` stood is asked for by its place
-      this.finder = new RegExp(source, `g${flags}${source.includes("(?<kept") ? "d" : ""}`);
-      this.scanner = new RegExp(source, `gm${flags}`);
+      this.finder = boundedExpression(source, `g${flags}${source.includes("(?<kept") ? "d" : ""}`);
+      this.scanner = boundedExpression(source, `gm${flags}`);
     } catch (error) {
       const said = error instanceof Error ? error.message : String(error);
       const [, told] = PROBLEMS.find(([pattern]) => pattern.test(said)) ?? [];

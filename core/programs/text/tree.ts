@@ -9,6 +9,8 @@ export type Node =
   | { readonly kind: "repeat"; readonly of: Node; readonly min: number; readonly max: number }
   | { readonly kind: "group"; readonly of: Node };
 
+/** Without one, no expression can be read in very many ways. */
+export const REPEATED_GROUP = /\)[*+{]/;
 const REPEAT = /[*+?]|\{(\d+)(?:(,)(\d*))?\}/y;
 const ONE = /\[(?:\\.|[^\]\\])*\]|\\u[0-9a-f]{4}|\\[^]|[^]/uy;
 

@@ -1,6 +1,7 @@
 /** less: a text to look through, with the keys of vi. */
 import type { WholeTerminal } from "../terminal.ts";
 import { findPattern } from "./motions.ts";
+import { ExpressionError } from "../../../programs/text/expression-error.ts";
 import { patternOf } from "./pattern.ts";
 import { Screen } from "./screen.ts";
 import { Text } from "./text.ts";
@@ -48,9 +49,14 @@ export async function page(content: string, name: string, terminal: WholeTermina
     }
   };
   const search = (forward: boolean): void => {
-    const found = findPattern(text, patternOf(pattern, "gi"), forward, { line: top, column: forward ? Number.POSITIVE_INFINITY : 0 });
-    if (found === undefined) said = `Pattern not found`;
-    else top = found.line;
+    try {
+      const found = findPattern(text, patternOf(pattern, "gi"), forward, { line: top, column: forward ? Number.POSITIVE_INFINITY : 0 });
+      if (found === undefined) said = `Pattern not found`;
+      else top = found.line;
+    } catch (error) {
+      if (!(error instanceof SyntaxError || error instanceof ExpressionError)) throw error;
+      said = error instanceof ExpressionError ? error.message : "Invalid pattern";
+    }
   };
   const stop = terminal.onResize(() => {
     screen.forget();

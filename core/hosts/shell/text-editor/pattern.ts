@@ -1,4 +1,5 @@
 /** Vim's patterns ("magic") and replacements as JavaScript has them. */
+import { boundedExpression } from "../../../programs/text/bounded.ts";
 
 const TURNED = new Set("(){}|+?");
 
@@ -21,7 +22,7 @@ export function patternOf(text: string, flags: string): RegExp {
       }
     } else source += TURNED.has(letter) ? `\\${letter}` : letter;
   }
-  return new RegExp(source, flags);
+  return boundedExpression(source, flags);
 }
 
 export function replacementOf(text: string): (...match: unknown[]) => string {

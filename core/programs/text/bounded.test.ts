@@ -1,0 +1,23 @@
+import { expect, it } from "vitest";
+import { boundedExpression, mayTakeForEver } from "./bounded.ts";
+
+it.each([String.raw`(\d+\.){3}\d+`, String.raw`(?<!\w)v\d+(?<part>\.\d+?)+(?!\w)`, String.raw`"(?:[^"\\]|\\.)*"`, String.raw`(a)\1.*`])(
+  "%s runs as it is",
+  (source) => expect(mayTakeForEver(source, false)).toBe(false),
+);
+
+it.each([
+  "(a+)+b",
+  "(a+?)+b",
+  "(?<name>a+)+b",
+  "(?=(a+)+b)",
+  String.raw`(\*?\*?)+b`,
+  String.raw`(\p{L}+)+b`,
+  String.raw`(a*)*\1b`,
+  String.raw`(?<x>a)(\k<x>|a)+b`,
+])("%s runs against the clock", (source) => expect(mayTakeForEver(source, false)).toBe(true));
+
+it("finds and replaces as any other", () => {
+  expect("aab-ab".replace(boundedExpression("(a+)+b", "g"), "<$1>")).toBe("<aa>-<a>");
+  expect([..."aab-ab".matchAll(boundedExpression("(a+)+b", "g"))].map(({ index }) => index)).toEqual([0, 4]);
+});
