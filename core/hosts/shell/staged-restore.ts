@@ -7,6 +7,7 @@ import type { ShellControl } from "./commands/command.ts";
 import type { RestoreCommand } from "./remarks/correction.ts";
 import { whenReady } from "./static-pods.ts";
 import { type ShellHost, UnitError } from "./world.ts";
+import { isInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { existsSync, renameSync } from "../../ground/platform/rights/fs.ts";
 
 /** Does on the other hosts what `restore` has just done on this one. */
@@ -116,8 +117,8 @@ async function onEach(shell: ShellControl, hosts: readonly ShellHost[], what: st
       await act(host);
       return true;
     } catch (error) {
-      const why = error instanceof UnitError ? error.message : host.files.shownText(String(error));
-      shell.remark(`etcd on ${host.name} was not ${what}: ${why.split("\n")[0]!}`);
+      if (!(error instanceof UnitError || isInTheWay(error))) throw error;
+      shell.remark(`etcd on ${host.name} was not ${what}: ${error.message.replaceAll(host.files.root, "").split("\n")[0]!}`);
       return false;
     }
   };
