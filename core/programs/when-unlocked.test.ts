@@ -8,6 +8,7 @@ import type { Backend } from "../etcd/backend/backend.ts";
 import { plainAddressBook } from "../ground/platform/address-book.ts";
 import { nodeClock } from "../ground/platform/node/clock.ts";
 import { nodeDisk } from "../ground/platform/node/disk.ts";
+import { bbolt } from "./bbolt/index.ts";
 import { auger } from "./auger/index.ts";
 import { etcdDumpDb } from "./etcd-dump/database.ts";
 import { etcdutl } from "./etcdutl/index.ts";
@@ -57,6 +58,7 @@ it.each<[string, Program, readonly string[]]>([
   ["etcdutl hashkv", etcdutl, ["hashkv"]],
   ["etcdutl snapshot status", etcdutl, ["snapshot", "status"]],
   ["etcd-dump-db hash", etcdDumpDb, ["hash"]],
+  ["bbolt check", bbolt, ["check"]],
   ["auger extract", auger, ["extract", "-f"]],
 ])("%s waits for the database, and ends without a word when it is interrupted", async (_name, program, words) => {
   const interrupt = new AbortController();
@@ -83,8 +85,11 @@ it("etcdutl waits no longer than --timeout", async () => {
 });
 
 it("etcd-dump-db waits no longer than it is told to", async () => {
-  expect(await run(etcdDumpDb, ["list-bucket", path, "--timeout=150ms"])).toEqual({ code: 1, text: "failed to open bolt DB timeout\n" });
-  expect((await run(etcdDumpDb, ["list-bucket", path, "--timeout=soon"])).text).toBe(
-    'Error: invalid argument "soon" for "--timeout" flag: time: invalid duration "soon"\n',
+  expect(await run(etcdDumpDb, ["list-bucket", path, "--timeout=150ms"])).toEqual({
+    code: 1,
+    text: expect.stringMatching(/^[\d/]{10} [\d:]{8} failed to open bolt DB timeout\n$/) as string,
+  });
+  expect((await run(etcdDumpDb, ["list-bucket", path, "--timeout=soon"])).text).toContain(
+    'Error: invalid argument "soon" for "--timeout" flag: time: invalid duration "soon"\nUsage:',
   );
 });

@@ -11,6 +11,7 @@ export const labPrograms: Readonly<Record<string, Program>> = {
   cfssljson: async (io) => (await import("../../programs/cfssl/cfssljson.ts")).cfssljson(io),
   "etcd-dump-logs": async (io) => (await import("../../programs/etcd-dump/logs.ts")).etcdDumpLogs(io),
   "etcd-dump-db": async (io) => (await import("../../programs/etcd-dump/database.ts")).etcdDumpDb(io),
+  bbolt: async (io) => (await import("../../programs/bbolt/index.ts")).bbolt(io),
   auger: async (io) => (await import("../../programs/auger/index.ts")).auger(io),
   kubeadm: async (io) => (await import("../../programs/kubeadm/index.ts")).kubeadm(io),
   kubectl: async (io) => (await import("../../programs/kubectl/index.ts")).kubectl(io),

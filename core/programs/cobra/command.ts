@@ -17,6 +17,8 @@ export interface Command {
   readonly required?: readonly string[];
   readonly commands?: readonly Command[];
   readonly hidden?: boolean;
+  /** of a root: the beginning of a name does not stand for its command, as it does in etcd's programs */
+  readonly wholeNames?: boolean;
   /** true where the usage line does not mention flags */
   readonly plainUse?: boolean;
   /** lines shown by help, ready to be typed */
@@ -66,10 +68,10 @@ function suggestionsFor(root: Command, word: string): string[] {
     .filter((name) => editDistance(word.toLowerCase(), name.toLowerCase()) <= 2 || name.toLowerCase().startsWith(word.toLowerCase()));
 }
 
-function findChild(command: Command, word: string): Command | undefined {
+function findChild(command: Command, word: string, wholeNames: boolean): Command | undefined {
   const children = command.commands ?? [];
   const exact = children.find((child) => commandName(child) === word || child.aliases?.includes(word));
-  if (exact !== undefined) return exact;
+  if (exact !== undefined || wholeNames) return exact;
   const matches = children.filter((child) => [commandName(child), ...(child.aliases ?? [])].some((name) => name.startsWith(word)));
   return matches.length === 1 ? matches[0] : undefined;
 }
@@ -83,7 +85,7 @@ export function findCommand(root: Command, argv: readonly string[]): { path: Com
     const known = path.flatMap((command) => [...(command.inherited ?? []), ...(command === current ? (command.flags ?? []) : [])]);
     const at = firstWord(rest, known);
     if (at < 0) break;
-    const child = findChild(current, rest[at]!);
+    const child = findChild(current, rest[at]!, root.wholeNames === true);
     if (child === undefined) break;
     path.push(child);
     rest = [...rest.slice(0, at), ...rest.slice(at + 1)];
@@ -117,6 +119,8 @@ export interface RunOptions {
   readonly usageToStdout?: boolean;
   /** the program tells an error once more that cobra has told, as etcdutl does */
   readonly repeatsErrors?: boolean;
+  /** the usage follows whatever goes wrong, as where a program leaves its errors to cobra */
+  readonly usageAfterFailures?: boolean;
 }
 
 /** "etcdctl get <key> [flags]" as cobra's UseLine. */
@@ -187,6 +191,7 @@ export async function runCommand(tree: Command, io: ProgramIo, options: RunOptio
     return await command.run(flags, io);
   } catch (error) {
     if (!(error instanceof ExitError)) throw error;
+    if (error.message !== "" && options.usageAfterFailures === true) return fail(error.message);
     if (error.message !== "") io.stderr.write(`Error: ${error.message}\n`);
     return error.exitCode;
   }
@@ -195,4 +200,9 @@ export async function runCommand(tree: Command, io: ProgramIo, options: RunOptio
 /** The refusal of a command that takes one argument (cobra.ExactArgs(1)). */
 export function exactlyOne(args: readonly string[]): string | undefined {
   return args.length === 1 ? undefined : `accepts 1 arg(s), received ${args.length}`;
+}
+
+/** cobra.MinimumNArgs */
+export function atLeast(count: number): (args: readonly string[]) => string | undefined {
+  return ({ length }) => (length >= count ? undefined : `requires at least ${count} arg(s), only received ${length}`);
 }

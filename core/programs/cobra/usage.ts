@@ -52,3 +52,9 @@ export function cobraUsage(path: readonly Command[], style: UsageStyle = {}): st
     ...(lists.length === 0 ? [] : [`Use "${way} [command] --help" for more information about a command.\n`]),
   ].join("\n");
 }
+
+/** The usage under what the command says of itself. */
+export function cobraHelp(path: readonly Command[]): string {
+  const { long, short } = path.at(-1)!;
+  return `${long ?? short}\n\n${cobraUsage(path)}`;
+}

@@ -1,130 +1,139 @@
 /** etcd-dump-db: buckets and pairs of a member's database or of a snapshot, as etcd's tool of that name prints them (tools/etcd-dump-db). Only reads. */
 import { posix } from "node:path";
-import { BboltError } from "../../etcd/bbolt/errors.ts";
+import type { Bucket } from "../../etcd/bbolt/bucket.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
-import type { Transaction } from "../../etcd/bbolt/transaction.ts";
+import { BboltError } from "../../etcd/bbolt/errors.ts";
+import { openPage, pageFlags, readPageHeader } from "../../etcd/bbolt/page.ts";
+import { isRevision, mainOf } from "../../etcd/mvcc/revision.ts";
+import { isMembersOwn } from "../../etcd/server/database-marks.ts";
 import { crc32c } from "../../ground/platform/crc32c.ts";
 import { DiskError } from "../../ground/platform/disk.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { User } from "../../ground/proto/gen/authpb.ts";
-import { Lease } from "../../ground/proto/gen/leasepb.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { existsSync } from "../../ground/platform/rights/fs.ts";
+import { WireError } from "../../ground/proto/wire.ts";
+import { PageFile } from "../bbolt/page-file.ts";
+import { type Command, ExitError, runCommand } from "../cobra/command.ts";
+import type { FlagSet } from "../cobra/flags.ts";
+import { cobraHelp, cobraUsage } from "../cobra/usage.ts";
 import { goQuote } from "../go/quote.ts";
-import { ExitError } from "../cobra/command.ts";
-import { parseDuration } from "../go/duration.ts";
+import { printAll } from "../print-all.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
+import { ending, failing, fatal } from "./fatal.ts";
+import { pairLine } from "./pairs.ts";
 
-const USAGE = `etcd-dump-db inspects etcd db files.
-
-Usage:
-  etcd-dump-db [command]
-
-Available Commands:
-  hash           hash computes the hash of db file.
-  iterate-bucket iterate-bucket lists key-value pairs in reverse order.
-  list-bucket    bucket lists all buckets.
-
-Flags:
-      --timeout duration   time to wait to obtain a file lock on db file, 0 to block indefinitely (default 10s)
-`;
-
-const plain = (key: Buffer, value: Buffer): string => `key=${goQuote(key)}, value=${goQuote(value)}`;
-
-/** How -decode shows the pairs of a bucket. */
-const DECODERS: Readonly<Record<string, (key: Buffer, value: Buffer) => string>> = {
-  key(key, value) {
-    const { key: name, value: text, createRevision, modRevision, version } = KeyValue.decode(value);
-    return `rev={main:${key.readBigUInt64BE()} sub:${key.readBigUInt64BE(9)}}, value=[key ${goQuote(name)} | val ${goQuote(text)} | created ${createRevision} | mod ${modRevision} | ver ${version}]`;
-  },
-  lease(key, value) {
-    const lease = Lease.decode(value);
-    return `lease ID=${key.readBigUInt64BE().toString(16).padStart(16, "0")}, TTL=${lease.TTL}s, remaining TTL=${lease.remainingTTL}s`;
-  },
-  meta: (key, value) => (/^(consistent_index|term)$/.test(key.toString()) ? `key=${goQuote(key)}, value=${value.readBigUInt64BE()}` : plain(key, value)),
-  authUsers(_key, value) {
-    const user = User.decode(value);
-    return `user=${goQuote(user.name)}, roles=[${user.roles.map(goQuote).join(" ")}]`;
-  },
-};
-
-function listPairs(transaction: Transaction, name: string, limit: number, decode: boolean, io: ProgramIo): number {
-  const bucket = transaction.bucket(Buffer.from(name));
-  if (bucket === undefined) {
-    io.stderr.write(name === "" ? "got empty bucket name\n" : `got nil bucket for ${name}\n`);
-    return 1;
-  }
-  const text = (decode ? DECODERS[name] : undefined) ?? plain;
-  const cursor = bucket.cursor();
-  let left = limit;
-  for (let more = cursor.last(); more; more = cursor.previous()) {
-    io.stdout.write(`${text(cursor.key, cursor.value)}\n`);
-    if (--left === 0) break;
-  }
-  return 0;
+/** The database that the first argument names, itself or by its data-dir. */
+function fileOf({ args }: FlagSet, io: ProgramIo): string {
+  const [place] = args;
+  if (place === undefined) throw fatal("Must provide at least 1 argument (got [])");
+  const name = place.endsWith("db") ? place : posix.join(place, "member", "snap", "db");
+  if (!existsSync(io.path(name))) throw fatal(`${goQuote(name)} does not exist`);
+  return name;
 }
 
-function hashOf(transaction: Transaction): number {
+function secondOf({ args }: FlagSet): string {
+  if (args.length !== 2) throw fatal(`Must provide 2 arguments (got [${args.join(" ")}])`);
+  return args[1]!;
+}
+
+/** @param timeoutMs how long a member that has it is waited for; 0: for ever */
+async function reading(io: ProgramIo, name: string, timeoutMs: number, read: (root: Bucket) => Promise<void> | void): Promise<void> {
+  const open = (): Promise<Database> => Database.open(nodeDisk, io.path(name), { readOnly: true, shared: true });
+  const database = await failing("failed to open bolt DB ", () =>
+    whenUnlocked(io, open, { limitMs: timeoutMs || Number.POSITIVE_INFINITY }).catch((error: unknown) => {
+      throw error instanceof DiskError && error.code === "EWOULDBLOCK" ? fatal("failed to open bolt DB timeout") : error;
+    }),
+  );
+  const transaction = database.beginRead();
+  try {
+    await read(transaction.root);
+  } finally {
+    transaction.rollback();
+    await database.close();
+  }
+}
+
+/** @param limit 0: all */
+function* lastFirst(bucket: Bucket, limit: number, readAs: string | undefined): Iterable<string> {
+  const cursor = bucket.cursor();
+  for (let more = cursor.last(), left = limit || -1; more && left !== 0; more = cursor.previous(), left--) yield pairLine(cursor.key, cursor.value, readAs);
+}
+
+function hashOf(root: Bucket): number {
   let hash = 0;
-  for (const { key: name } of transaction.root.entries()) {
+  for (const { key: name } of root.entries()) {
     hash = crc32c(name, hash);
-    for (const { key, value } of transaction.bucket(name)!.entries()) {
-      // each member has its own of these
-      if (name.toString() !== "meta" || !/^(consistent_index|term)$/.test(key.toString())) hash = crc32c(value, crc32c(key, hash));
-    }
+    for (const { key, value } of root.bucket(name)?.entries() ?? []) if (!isMembersOwn(name.toString(), key)) hash = crc32c(value, crc32c(key, hash));
   }
   return hash;
 }
 
-export const etcdDumpDb: Program = async (io) => {
-  const words = io.argv.filter((word, at) => !word.startsWith("-") && !/^--(bucket|limit|timeout)$/.test(io.argv[at - 1] ?? ""));
-  const flag = (name: string): string | undefined => {
-    const at = io.argv.findIndex((word) => word === `--${name}` || word.startsWith(`--${name}=`));
-    return at < 0 ? undefined : io.argv[at]!.includes("=") ? io.argv[at]!.slice(name.length + 3) : io.argv[at + 1];
-  };
-  const [verb, place, bucket] = words;
-  if (verb === undefined || !["list-bucket", "iterate-bucket", "hash"].includes(verb)) {
-    io.stdout.write(verb === undefined ? USAGE : `unknown command "${verb}" for "etcd-dump-db"\n`);
-    return verb === undefined ? 0 : 1;
-  }
-  if (place === undefined) {
-    io.stderr.write("Must provide at least 1 argument (got [])\n");
-    return 1;
-  }
-  let limitMs = Number.POSITIVE_INFINITY;
-  try {
-    const limit = parseDuration(flag("timeout") ?? "10s") / 1e6;
-    // `hash` does not heed the flag
-    if (limit > 0 && verb !== "hash") limitMs = limit;
-  } catch (error) {
-    io.stderr.write(`Error: invalid argument ${goQuote(flag("timeout")!)} for "--timeout" flag: ${(error as Error).message}\n`);
-    return 1;
-  }
-  const shown = place.endsWith("db") ? place : posix.join(place, "member", "snap", "db");
-  try {
-    const database = await whenUnlocked(io, () => Database.open(nodeDisk, io.path(shown), { readOnly: true, shared: true }), { limitMs });
-    const transaction = database.beginRead();
+/** Page by page, whether a tree leads there or not: free pages still have what was deleted. */
+function* scanned(pages: PageFile, name: string, from: number, io: ProgramIo): Iterable<string> {
+  for (let id = 2; id < pages.meta.hwm; id++) {
     try {
-      if (verb === "list-bucket") for (const { key } of transaction.root.entries()) io.stdout.write(`${key.toString()}\n`);
-      else if (verb === "hash") io.stdout.write(`db path: ${shown}\nHash: ${hashOf(transaction)}\n`);
-      else
-        return listPairs(
-          transaction,
-          flag("bucket") ?? bucket ?? "",
-          Number(flag("limit") ?? 0),
-          io.argv.some((word) => /^--decode(=true)?$/.test(word)),
-          io,
-        );
-      return 0;
-    } finally {
-      transaction.rollback();
-      await database.close();
+      const bytes = pages.read(id);
+      if (readPageHeader(bytes).flags !== pageFlags.leaf) continue;
+      const page = openPage(bytes, id, { path: name, offset: id * pages.meta.pageSize });
+      for (let index = 0; index < page.count; index++) {
+        const key = page.keyAt(index);
+        if (isRevision(key) && mainOf(key) >= from) yield `pageID=${id}, index=${index}/${page.count - 1}, ${pairLine(key, page.valueAt(index), "key")}`;
+      }
+      id += page.overflow;
+    } catch (error) {
+      if (!(error instanceof ExitError || error instanceof BboltError || error instanceof WireError)) throw error;
+      io.stderr.write(`Reading page ${id} failed: ${error.message}. Continuing...\n`);
     }
-  } catch (error) {
-    if (error instanceof ExitError) return error.exitCode;
-    if (!(error instanceof BboltError || error instanceof DiskError)) throw error;
-    if (error instanceof DiskError && error.code === "EWOULDBLOCK") io.stderr.write("failed to open bolt DB timeout\n");
-    else io.stderr.write(error instanceof DiskError ? `${JSON.stringify(shown)} does not exist\n` : `failed to open bolt DB ${error.message}\n`);
-    return 1;
   }
+}
+
+const command = (use: string, short: string, work: (flags: FlagSet, io: ProgramIo) => Promise<void>, flags: Command["flags"] = []): Command => ({
+  use: use.replace("FILE", "[data dir or db file path]"),
+  short,
+  flags,
+  run: (given, io) => ending(io, () => work(given, io)),
+});
+
+const tree: Command = {
+  use: "etcd-dump-db",
+  short: "Looks into a member's database, or a snapshot",
+  wholeNames: true,
+  inherited: [{ name: "timeout", kind: "duration", default: "10s", usage: "How long to wait for a database that is in use; 0: for ever" }],
+  commands: [
+    command("list-bucket FILE", "Lists the buckets", (flags, io) =>
+      reading(io, fileOf(flags, io), flags.durationMs("timeout"), (root) => {
+        for (const { key } of root.entries()) io.stdout.write(`${key.toString()}\n`);
+      }),
+    ),
+    command(
+      "iterate-bucket FILE [bucket name]",
+      "Prints the pairs of a bucket, the last one first",
+      (flags, io) => {
+        const name = flags.changed("bucket") ? flags.string("bucket") : secondOf(flags);
+        return reading(io, fileOf(flags, io), flags.durationMs("timeout"), (root) => {
+          const bucket = root.bucket(Buffer.from(name));
+          if (bucket === undefined) throw fatal(`got nil bucket for ${name}`);
+          return printAll(io, lastFirst(bucket, flags.int("limit"), flags.bool("decode") ? name : undefined));
+        });
+      },
+      [
+        { name: "limit", kind: "uint", default: "0", usage: "At most so many; 0: all" },
+        { name: "decode", kind: "bool", default: "false", usage: "Reads them as what they hold" },
+        // released with ours; etcd's has none
+        { name: "bucket", kind: "string", default: "", usage: "", hidden: true },
+      ],
+    ),
+    command("scan-keys FILE [start revision]", "Prints the keys of every page, also of a database that does not open", (flags, io) => {
+      const [from, name] = [secondOf(flags), fileOf(flags, io)];
+      if (!/^[+-]?\d+$/.test(from)) throw fatal(`strconv.ParseInt: parsing ${goQuote(from)}: invalid syntax`);
+      return PageFile.use(io.path(name), (pages) => printAll(io, scanned(pages, name, Number(from), io)));
+    }),
+    command("hash FILE", "Prints a sum of all buckets: the one that a member answers to Hash", (flags, io) => {
+      const name = fileOf(flags, io);
+      // it does not heed --timeout
+      return reading(io, name, 0, (root) => io.stdout.write(`db path: ${name}\nHash: ${hashOf(root)}\n`));
+    }),
+  ],
 };
+
+export const etcdDumpDb: Program = (io) => runCommand(tree, io, { help: cobraHelp, usage: cobraUsage });

@@ -1,136 +1,150 @@
-/** etcd-dump-logs: the entries of a member's write-ahead log, as etcd's tool of that name prints them (tools/etcd-dump-logs). Only reads. */
-import { join } from "node:path";
-import { Database } from "../../etcd/bbolt/database.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { DiskError } from "../../ground/platform/disk.ts";
-import { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
-import { ConfChange, ConfChangeType, type Entry, EntryType } from "../../ground/proto/gen/raftpb.ts";
-import { Metadata, Request } from "../../ground/proto/gen/v2pb.ts";
-import { WireError } from "../../ground/proto/wire.ts";
-import { readWal } from "../../etcd/wal/read-records.ts";
+/**
+ * etcd-dump-logs: the entries of a member's write-ahead log, as etcd 3.6's tool of that name prints them (tools/etcd-dump-logs), with the
+ * -end-index of 3.7's, which itself crashes on them. Only reads, and takes no lock: the member may run.
+ */
+import { posix } from "node:path";
+import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
+import { readWal, validSnapshotEntries, withSegments } from "../../etcd/wal/read-records.ts";
+import { segmentsOf } from "../../etcd/wal/segment-name.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
-import { goQuote } from "../go/quote.ts";
-import { ExitError } from "../cobra/command.ts";
+import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import type { ConfState, Entry, Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import { Metadata } from "../../ground/proto/gen/v2pb.ts";
+import { printAll } from "../print-all.ts";
 import type { Program, ProgramIo } from "../program.ts";
-import { whenUnlocked } from "../when-unlocked.ts";
-import { messageText } from "./message-text.ts";
+import { describeEntry, ENTRY_TYPES, recordLine } from "./entries.ts";
+import { ending, failing, fatal, log } from "./fatal.ts";
 
-const USAGE = `Usage of etcd-dump-logs:
-  -end-index uint
-    \tThe index to stop dumping (exclusive)
-  -entry-type string
-    \tIf set, filters output by entry type: ConfigChange, Normal, Request, InternalRaftRequest, IRRRange, IRRPut,
-    \tIRRDeleteRange, IRRTxn, IRRCompaction, IRRLeaseGrant, IRRLeaseRevoke, IRRLeaseCheckpoint (default "Normal,ConfigChange")
-  -start-index uint
-    \tThe index to start dumping (inclusive). If unspecified, dumps from the consistent index.
-  -wal-dir string
-    \tIf set, dumps WAL from the informed path, rather than following the standard 'data_dir/member/wal/' location
-`;
+const ALL_TYPES = "Normal,ConfigChange";
 
-interface Line {
-  /** types under which -entry-type finds it */
-  readonly types: readonly string[];
-  readonly text: string;
+const FLAGS = new Map<string, readonly [kind: "uint" | "string" | "", usage: string]>([
+  ["end-index", ["uint", "The first index that is left out"]],
+  ["entry-type", ["string", `Only these, with commas: ${ENTRY_TYPES.join(", ")} (default "${ALL_TYPES}")`]],
+  ["raw", ["", "Every record, as it stands in the files"]],
+  ["start-index", ["uint", "The first index; without it, the one after the last snapshot"]],
+  ["start-snap", ["string", "The name of the .snap file to begin with"]],
+  ["wal-dir", ["string", "The log's folder, where it is not DATA-DIR/member/wal"]],
+]);
+
+const USAGE = `Usage of etcd-dump-logs:\n${[...FLAGS].map(([name, [kind, usage]]) => `${`  -${name} ${kind}`.trimEnd()}\n    \t${usage}\n`).join("")}`;
+
+type Flags = ReadonlyMap<string, string>;
+
+/** As Go reads flags, but they may follow the data-dir too. @returns a text for what is wrong; "" when help is asked for */
+function readArguments(argv: readonly string[]): { readonly flags: Flags; readonly words: readonly string[] } | string {
+  const flags = new Map<string, string>();
+  const words: string[] = [];
+  for (let at = 0; at < argv.length; at++) {
+    const [, name, joined] = /^--?([^=]+)(?:=(.*))?$/s.exec(argv[at]!) ?? [];
+    if (name === undefined) {
+      words.push(argv[at]!);
+      continue;
+    }
+    const kind = FLAGS.get(name)?.[0];
+    if (kind === undefined) return name === "h" || name === "help" ? "" : `flag provided but not defined: -${name}\n`;
+    const value = joined ?? (kind === "" ? "true" : argv[++at]);
+    if (value === undefined) return `flag needs an argument: -${name}\n`;
+    if (kind === "uint" && !/^\d+$/.test(value)) return `invalid value "${value}" for flag -${name}: parse error\n`;
+    flags.set(name, value);
+  }
+  return { flags, words };
 }
 
 const hex = (id: bigint): string => id.toString(16);
-const REQUESTS = {
-  range: "IRRRange",
-  put: "IRRPut",
-  deleteRange: "IRRDeleteRange",
-  txn: "IRRTxn",
-  compaction: "IRRCompaction",
-  leaseGrant: "IRRLeaseGrant",
-  leaseRevoke: "IRRLeaseRevoke",
-  leaseCheckpoint: "IRRLeaseCheckpoint",
-} as const;
 
-function lineOf(entry: Entry): Line {
-  const data = entry.data ?? Buffer.alloc(0);
-  if (entry.type === EntryType.EntryConfChange) {
-    const change = ConfChange.decode(data);
-    const method = Object.entries(ConfChangeType).find(([, value]) => value === change.type)?.[0] ?? String(change.type);
-    return { types: ["ConfigChange"], text: `conf\tmethod=${method} id=${hex(change.nodeId)}` };
-  }
-  try {
-    const request = InternalRaftRequest.decode(data);
-    // no log shows a password
-    if (request.authUserChangePassword !== undefined && request.authUserChangePassword.password !== "")
-      request.authUserChangePassword.password = "<value removed>";
-    const kinds = Object.entries(REQUESTS).filter(([key]) => request[key as keyof typeof REQUESTS] !== undefined);
-    return { types: ["Normal", "InternalRaftRequest", ...kinds.map(([, type]) => type)], text: `norm\t${messageText(InternalRaftRequest, request)}` };
-  } catch (error) {
-    if (!(error instanceof WireError)) throw error;
-  }
-  try {
-    const request = Request.decode(data);
-    return { types: ["Normal", "Request"], text: `norm\tmethod=${request.method} path=${goQuote(request.path)} val=${goQuote(request.val)}` };
-  } catch (error) {
-    if (!(error instanceof WireError)) throw error;
-    return { types: ["Normal"], text: "norm\t???" };
-  }
+function confStateJson({ voters, learners, votersOutgoing, learnersNext, autoLeave }: ConfState): string {
+  const lists = Object.entries({ voters, learners, voters_outgoing: votersOutgoing, learners_next: learnersNext });
+  return `{${lists.map(([name, ids]) => (ids.length === 0 ? "" : `"${name}":[${ids.join(",")}],`)).join("")}"auto_leave":${autoLeave}}`;
 }
 
-/** Waits for a running member, as etcd's own tool does. */
-async function consistentIndex(io: ProgramIo, dataDir: string): Promise<number> {
-  const path = join(dataDir, "member", "snap", "db");
-  const database = await whenUnlocked(io, () => Database.open(nodeDisk, path, { readOnly: true, shared: true }));
+/** @param name of its file; undefined: the newest */
+async function snapshotIn(folder: string, name: string | undefined, io: ProgramIo): Promise<Snapshot | undefined> {
+  const file = name ?? (await nodeDisk.list(io.path(folder))).toSorted().findLast((one) => one.endsWith(".snap"));
+  // `load` would set a damaged one aside
+  return file === undefined ? undefined : new Snapshotter(nodeDisk, io.path(folder)).read(io.path(posix.join(folder, file)));
+}
+
+/** Says where the entries begin. @returns what lies before the first */
+async function beginning(dataDir: string, wal: string, flags: Flags, io: ProgramIo): Promise<{ index: number; term: number }> {
+  const start = flags.get("start-index");
+  if (start !== undefined) {
+    io.stdout.write(`Start dumping log entries from index ${start}.\n`);
+    const index = Math.max(0, Number(start) - 1);
+    // the log refuses another term where it knows of a snapshot there
+    const recorded = await failing("Failed reading WAL: ", () => validSnapshotEntries(nodeDisk, wal));
+    return recorded.find((one) => one.index === index) ?? { index, term: 0 };
+  }
+  const found = (await failing("Failed loading snapshot: ", () => snapshotIn(posix.join(dataDir, "member/snap"), flags.get("start-snap"), io)))?.metadata;
+  const told =
+    found && `term=${found.term} index=${found.index} nodes=[${found.confState.voters.map(hex).join(" ")}] confstate=${confStateJson(found.confState)}`;
+  io.stdout.write(`Snapshot:\n${told ?? "empty"}\nStart dumping log entries from snapshot.\n`);
+  return found ?? { index: 0, term: 0 };
+}
+
+function* entryLines(entries: readonly Entry[], wanted: string): Iterable<string> {
+  const last = entries.at(-1);
+  yield `WAL entries: ${entries.length}\n${last === undefined ? "" : `lastIndex=${last.index}\n`}term\t     index\ttype\tdata\n`;
+  const names = wanted.split(",");
+  let count = 0;
+  for (const entry of entries) {
+    const { types, text } = describeEntry(entry);
+    if (!types.some((type) => names.includes(type))) continue;
+    count++;
+    yield `${String(entry.term).padStart(4)}\t${String(entry.index).padStart(10)}\t${text}\n`;
+  }
+  yield `\nEntry types (${wanted}) count is : ${count}\n`;
+}
+
+async function dumpEntries(dataDir: string, wal: string, flags: Flags, io: ProgramIo): Promise<void> {
+  const after = await beginning(dataDir, wal, flags, io);
+  const { metadata, hardState, entries } = await failing("Failed reading WAL: ", () => readWal(nodeDisk, wal, after));
+  const { nodeID, clusterID } = Metadata.decode(metadata ?? Buffer.alloc(0));
+  const { term, commit, vote } = hardState;
+  io.stdout.write(`WAL metadata:\nnodeID=${hex(nodeID)} clusterID=${hex(clusterID)} term=${term} commitIndex=${commit} vote=${hex(vote)}\n`);
+  const wanted = flags.get("entry-type") ?? ALL_TYPES;
+  for (const name of wanted.split(","))
+    if (!ENTRY_TYPES.includes(name))
+      log(io, `[${name}] is not a valid entry-type, ignored.\nPlease set entry-type to one or more of the following:\n${ENTRY_TYPES.join(", ")}`);
+  const end = Number(flags.get("end-index") ?? Number.POSITIVE_INFINITY);
+  await printAll(
+    io,
+    entryLines(
+      entries.filter(({ index }) => index < end),
+      wanted,
+    ),
+  );
+}
+
+/** Up to the first damage, which it names. */
+async function dumpRecords(wal: string, from: number, io: ProgramIo): Promise<void> {
+  const lines: string[] = [];
   try {
-    const transaction = database.beginRead();
-    const value = transaction.bucket(Buffer.from("meta"))?.get(Buffer.from("consistent_index"));
-    transaction.rollback();
-    return value === undefined ? 0 : Number(value.readBigUInt64BE());
+    await withSegments(nodeDisk, wal, segmentsOf(await nodeDisk.list(wal), wal), (decoder) => {
+      for (let record = decoder.next(); record !== undefined; record = decoder.next()) lines.push(recordLine(record, from));
+    });
+    lines.push("EOF: All entries were processed.\n");
+  } catch (error) {
+    if (!(error instanceof WalError) || error.code !== "wal.torn") throw error;
+    lines.push(`ErrUnexpectedEOF: The last record might be corrupted, error: ${error.message}.\n`);
   } finally {
-    await database.close();
+    await printAll(io, lines);
   }
 }
 
 export const etcdDumpLogs: Program = async (io) => {
-  const flags = new Map<string, string>();
-  const words: string[] = [];
-  for (let at = 0; at < io.argv.length; at++) {
-    const match = /^--?(start-index|end-index|entry-type|wal-dir)(?:=(.*))?$/s.exec(io.argv[at]!);
-    if (match !== null) flags.set(match[1]!, match[2] ?? io.argv[++at] ?? "");
-    else if (io.argv[at]!.startsWith("-")) {
-      io.stderr.write(`${/^--?h(elp)?$/.test(io.argv[at]!) ? "" : `flag provided but not defined: ${io.argv[at]!.replace(/^--/, "-")}\n`}${USAGE}`);
-      return 2;
-    } else words.push(io.argv[at]!);
+  const given = readArguments(io.argv);
+  if (typeof given === "string") {
+    io.stderr.write(`${given}${USAGE}`);
+    return given === "" ? 0 : 2;
   }
-  if (words.length !== 1) {
-    io.stderr.write(`Must provide data-dir argument (got [${words.join(" ")}])\n`);
-    return 1;
-  }
-  const dataDir = io.path(words[0]!);
-  try {
-    const start = flags.get("start-index");
-    const index = start === undefined ? await consistentIndex(io, dataDir) : Math.max(0, Number(start) - 1);
-    io.stdout.write(
-      start === undefined ? `Start dumping log entries from consistent index ${index}.\n` : `Start dumping log entries from user provided index ${start}.\n`,
-    );
-    const walDir = flags.get("wal-dir");
-    const { metadata, hardState, entries } = await readWal(nodeDisk, walDir === undefined ? join(dataDir, "member", "wal") : io.path(walDir), {
-      index,
-      term: 0,
-    });
-    const { nodeID, clusterID } = Metadata.decode(metadata ?? Buffer.alloc(0));
-    io.stdout.write(
-      `WAL metadata:\nnodeID=${hex(nodeID)} clusterID=${hex(clusterID)} term=${hardState.term} commitIndex=${hardState.commit} vote=${hex(hardState.vote)}\n`,
-    );
-    const end = Number(flags.get("end-index") ?? Number.POSITIVE_INFINITY);
-    const chosen = entries.filter((entry) => entry.index < end);
-    io.stdout.write(`WAL entries: ${chosen.length}\n${chosen.length === 0 ? "" : `lastIndex=${chosen.at(-1)!.index}\n`}term\t     index\ttype\tdata\n`);
-    const type = flags.get("entry-type") ?? "Normal,ConfigChange";
-    const wanted = new Set(type.split(","));
-    const lines = chosen.flatMap((entry) => {
-      const { types, text } = lineOf(entry);
-      return types.some((one) => wanted.has(one)) ? [`${String(entry.term).padStart(4)}\t${String(entry.index).padStart(10)}\t${text}\n`] : [];
-    });
-    io.stdout.write(`${lines.join("")}\nEntry types (${type}) count is : ${lines.length}\n`);
-    return 0;
-  } catch (error) {
-    if (error instanceof ExitError) return error.exitCode;
-    if (!(error instanceof WalError || error instanceof DiskError || error instanceof WireError)) throw error;
-    io.stderr.write(`Failed reading WAL: ${error.message}\n`);
-    return 1;
-  }
+  const { flags, words } = given;
+  return ending(io, async () => {
+    const [dataDir] = words;
+    if (dataDir === undefined || words.length > 1) throw fatal(`Must provide data-dir argument (got [${words.join(" ")}])`);
+    if (flags.has("start-snap") && flags.has("start-index")) throw fatal("start-snap and start-index flags cannot be used together.");
+    const wal = io.path(flags.get("wal-dir") ?? posix.join(dataDir, "member/wal"));
+    if (flags.get("raw") !== "true") return dumpEntries(dataDir, wal, flags, io);
+    if (flags.has("start-snap") || flags.has("entry-type")) throw fatal("Flags --entry-type, --stream-decoder, --entrytype not supported in the RAW mode.");
+    return failing("Error: Reading failed: ", () => dumpRecords(wal, Number(flags.get("start-index") ?? 0), io));
+  });
 };

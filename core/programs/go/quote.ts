@@ -1,7 +1,13 @@
 /** Go's string literals: `%q` and strconv.Unquote, over bytes. */
+import { isUtf8 } from "node:buffer";
 
 const SHORT: Readonly<Record<number, string>> = { 7: "\\a", 8: "\\b", 9: "\\t", 10: "\\n", 11: "\\v", 12: "\\f", 13: "\\r", 34: '\\"', 92: "\\\\" };
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
+
+/** UTF-8 of which unicode.IsPrint says so throughout. */
+export function isGoPrintable(bytes: Buffer): boolean {
+  return isUtf8(bytes) && !/[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.test(bytes.toString());
+}
 
 /** `%q`: a double-quoted Go string literal; bytes that are not UTF-8 become \x escapes. */
 export function goQuote(value: Uint8Array | string): string {

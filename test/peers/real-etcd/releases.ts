@@ -27,6 +27,7 @@ function pinned(version: string): Release {
   const modules = join(here, version);
   // other pins make other programs
   const pins = createHash("sha256")
+    .update(readFileSync(join(modules, "go.mod")))
     .update(readFileSync(join(modules, "go.sum")))
     .digest("hex")
     .slice(0, 8);

@@ -31,7 +31,6 @@ const SAME_WORK: Readonly<Record<string, string>> = {
   blkid: "lsblk",
   last: "journalctl --list-boots",
   tcpdump: "ss -tnp, or the messages in the window",
-  bbolt: "etcd-dump-db",
   benchmark: "etcdctl check perf",
   htop: "top",
   btop: "top",

@@ -1,0 +1,74 @@
+/** bbolt compact: a copy whose pages are full. */
+import type { Bucket } from "../../etcd/bbolt/bucket.ts";
+import { Database } from "../../etcd/bbolt/database.ts";
+import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { statSync } from "../../ground/platform/rights/fs.ts";
+import { atLeast, type Command } from "../cobra/command.ts";
+import type { ProgramIo } from "../program.ts";
+import { whenUnlocked } from "../when-unlocked.ts";
+import { failure, reading } from "./source.ts";
+
+interface Item {
+  /** the buckets that it is in */
+  readonly within: readonly Buffer[];
+  readonly key: Buffer;
+  readonly content: Buffer | Bucket;
+}
+
+function* itemsOf(bucket: Bucket, within: readonly Buffer[] = []): Iterable<Item> {
+  for (const { key, value, isBucket } of bucket.entries()) {
+    const nested = isBucket ? bucket.bucket(key) : undefined;
+    if (isBucket && nested === undefined) throw failure(`bucket ${key.toString("hex")} is not where its name belongs`);
+    yield { within, key, content: nested ?? value };
+    if (nested !== undefined) yield* itemsOf(nested, [...within, key]);
+  }
+}
+
+/** @param commitBytes 0: all in one commit */
+async function copy(root: Bucket, target: Database, commitBytes: number, io: ProgramIo): Promise<void> {
+  let transaction = target.beginWrite();
+  let bytes = 0;
+  try {
+    for (const { within, key, content } of itemsOf(root)) {
+      const size = key.length + (Buffer.isBuffer(content) ? content.length : 0);
+      if (commitBytes > 0 && bytes + size > commitBytes) {
+        await transaction.commit();
+        await io.job?.heed();
+        transaction = target.beginWrite();
+        bytes = 0;
+      }
+      bytes += size;
+      const bucket = within.reduce((outer, name) => outer.bucket(name)!, transaction.root);
+      if (within.length > 0) bucket.fillPercent = 1;
+      if (Buffer.isBuffer(content)) bucket.put(key, content);
+      else bucket.createBucket(key).setSequence(content.sequence);
+    }
+    await transaction.commit();
+  } finally {
+    transaction.rollback();
+  }
+}
+
+export const compactCommand: Command = {
+  use: "compact [options] -o <dst-bbolt-file> <src-bbolt-file>",
+  short: "Copies all keys into a new file without free pages; no revision is dropped",
+  flags: [
+    { name: "output", shorthand: "o", kind: "string", default: "", usage: "The new file" },
+    { name: "tx-max-size", kind: "int", default: "65536", usage: "Bytes in one commit" },
+    { name: "no-sync", kind: "bool", default: "false", usage: "Accepted; commits are synced all the same" },
+  ],
+  required: ["output"],
+  refuses: atLeast(1),
+  run: reading(async ({ root, path }, flags, io) => {
+    if (flags.string("output") === "") throw failure("output file required");
+    const output = io.path(flags.string("output"));
+    const target = await whenUnlocked(io, () => Database.open(nodeDisk, output, { storesFreelist: true, growth: "doubling" }));
+    try {
+      await copy(root, target, flags.int("tx-max-size"), io);
+    } finally {
+      await target.close();
+    }
+    const [before, after] = [statSync(path).size, statSync(output).size];
+    io.stdout.write(`${before} -> ${after} bytes (gain=${(before / after).toFixed(2)}x)\n`);
+  }),
+};

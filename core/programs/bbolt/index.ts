@@ -1,0 +1,37 @@
+/** bbolt: the database under a member or in a snapshot, looked into and operated on, with the commands and words of bbolt 1.5's own tool. */
+import { type Command, Exit, runCommand } from "../cobra/command.ts";
+import { completionCommand } from "../cobra/completion.ts";
+import { cobraHelp, cobraUsage } from "../cobra/usage.ts";
+import type { Program } from "../program.ts";
+import { compactCommand } from "./compact.ts";
+import { contentCommands } from "./contents.ts";
+import { pageCommands } from "./pages.ts";
+import { statsCommand } from "./stats.ts";
+import { notHere } from "./source.ts";
+import { surgeryCommand } from "./surgery.ts";
+
+const tree: Command = {
+  use: "bbolt",
+  short: "Looks into a bbolt database, such as a member's or a snapshot",
+  wholeNames: true,
+  commands: [
+    ...contentCommands,
+    ...pageCommands,
+    statsCommand,
+    compactCommand,
+    surgeryCommand,
+    ...["bench", "dump", "page-item"].map(notHere),
+    completionCommand(() => tree),
+    {
+      use: "version",
+      short: "Prints the version of bbolt",
+      run(_flags, io) {
+        // what 1.5.0 says of itself
+        io.stdout.write("bbolt Version: 1.4.0-alpha.0\n");
+        return Promise.resolve(Exit.Success);
+      },
+    },
+  ],
+};
+
+export const bbolt: Program = (io) => runCommand(tree, io, { help: cobraHelp, usage: cobraUsage, usageAfterFailures: true });

@@ -1,0 +1,53 @@
+/** How every command gets at its file, and tells what is wrong with it. */
+import { Database } from "../../etcd/bbolt/database.ts";
+import { BboltError } from "../../etcd/bbolt/errors.ts";
+import type { Transaction } from "../../etcd/bbolt/transaction.ts";
+import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { statSync } from "../../ground/platform/rights/fs.ts";
+import { type Command, Exit, ExitError } from "../cobra/command.ts";
+import type { FlagSet } from "../cobra/flags.ts";
+import { goFileError } from "../go/file-error.ts";
+import { goQuote } from "../go/quote.ts";
+import type { ProgramIo } from "../program.ts";
+import { whenUnlocked } from "../when-unlocked.ts";
+
+export const failure = (message: string): ExitError => new ExitError(Exit.Error, message);
+
+/** A command that the real tool has. */
+export function notHere(name: string): Command {
+  return { use: name, short: "", hidden: true, run: () => Promise.reject(failure(`the lab's bbolt has no ${name}`)) };
+}
+
+/** What a command does with the file that is its first argument; `path` is the real one. */
+export function onFile(act: (path: string, flags: FlagSet, io: ProgramIo) => Promise<void>): NonNullable<Command["run"]> {
+  return async (flags, io) => {
+    const name = flags.args[0]!;
+    try {
+      const path = io.path(name);
+      const found = statSync(path, { throwIfNoEntry: false });
+      if (found === undefined) throw failure(`source database file ${goQuote(name)} doesn't exist`);
+      if (found.isDirectory()) throw failure("invalid database");
+      await act(path, flags, io);
+      return Exit.Success;
+    } catch (error) {
+      const said = error instanceof BboltError ? error.message : goFileError(error);
+      throw said === undefined ? error : failure(said.replaceAll(io.path(name), name));
+    }
+  };
+}
+
+/** The same with its last commit. It waits for a member that has the file. */
+export function reading(
+  read: (transaction: Transaction, flags: FlagSet, io: ProgramIo, database: Database) => Promise<void> | void,
+): NonNullable<Command["run"]> {
+  return onFile(async (path, flags, io) => {
+    const database = await whenUnlocked(io, () => Database.open(nodeDisk, path, { readOnly: true, shared: true }));
+    const transaction = database.beginRead();
+    try {
+      await read(transaction, flags, io, database);
+    } finally {
+      transaction.rollback();
+      await database.close();
+    }
+  });
+}

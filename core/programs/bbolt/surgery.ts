@@ -1,0 +1,124 @@
+/** bbolt surgery: the last resort for a damaged database. Each operation makes a changed copy, and leaves the file as it is. */
+import { Database } from "../../etcd/bbolt/database.ts";
+import { decodeMetaPage, encodeMetaPage, isBadMeta, type Meta } from "../../etcd/bbolt/meta.ts";
+import { pageTypeName, readPageHeader, writePageHeader } from "../../etcd/bbolt/page.ts";
+import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { closeSync, copyFileSync, existsSync, openSync, writeSync } from "../../ground/platform/rights/fs.ts";
+import { type Command, exactlyOne } from "../cobra/command.ts";
+import type { FlagDefinition, FlagSet } from "../cobra/flags.ts";
+import { goQuote } from "../go/quote.ts";
+import { PageFile } from "./page-file.ts";
+import { failure, notHere, onFile } from "./source.ts";
+
+interface Outcome {
+  /** each goes where its header says */
+  readonly pages: readonly Buffer[];
+  readonly said: string;
+  readonly finish?: (output: string) => Promise<void>;
+}
+
+const ADVICE = "Please consider executing `./bbolt surgery freelist abandon ...`\n";
+const pageFlag = (name: string, usage: string): FlagDefinition => ({ name, kind: "uint", default: "0", usage });
+
+/** What cannot be done is found out before there is a copy. @param own flags, all required */
+function operation(name: string, short: string, own: readonly FlagDefinition[], plan: (pages: PageFile, flags: FlagSet) => Outcome): Command {
+  const definitions: FlagDefinition[] = [...own, { name: "output", kind: "string", default: "", usage: "The changed copy" }];
+  return {
+    use: `${name} <bbolt-file>`,
+    short,
+    flags: definitions,
+    required: definitions.map((flag) => flag.name).sort(),
+    refuses: exactlyOne,
+    run: onFile((path, flags, io) =>
+      PageFile.use(path, async (source) => {
+        if (flags.string("output") === "") throw failure("output database path wasn't given, specify output database file path with --output option");
+        const { pages, said, finish } = plan(source, flags);
+        const output = io.path(flags.string("output"));
+        const label = name === "abandon" || name === "rebuild" ? `freelist ${name}` : name;
+        if (existsSync(output)) throw failure(`[${label}] copy file failed: output file ${goQuote(flags.string("output"))} already exists`);
+        copyFileSync(path, output);
+        const file = openSync(output, "r+");
+        try {
+          for (const page of pages) writeSync(file, page, 0, page.length, readPageHeader(page).id * source.meta.pageSize);
+        } finally {
+          closeSync(file);
+        }
+        await finish?.(output);
+        io.stdout.write(said);
+      }),
+    ),
+  };
+}
+
+function renumbered(page: Buffer, id: number): Buffer {
+  writePageHeader(page, { ...readPageHeader(page), id });
+  return page;
+}
+
+function soundMeta(pages: PageFile, id: number): Meta {
+  const meta = decodeMetaPage(pages.read(id));
+  if (isBadMeta(meta)) throw failure(`meta page ${id}: ${meta.problem}: expected ${meta.expected}, found ${meta.found}`);
+  return meta;
+}
+
+const revertMetaPage = operation("revert-meta-page", "Goes back to the commit before the last", [], (pages) => {
+  // one that is damaged is the one to go
+  const txids = [0, 1].map((id) => {
+    const meta = decodeMetaPage(pages.read(id));
+    return isBadMeta(meta) ? Number.POSITIVE_INFINITY : meta.txid;
+  });
+  const last = txids[1]! > txids[0]! ? 1 : 0;
+  return { pages: [renumbered(pages.read(1 - last), last)], said: "The meta page is reverted.\n" };
+});
+
+const copyPage = operation(
+  "copy-page",
+  "Writes one page over another",
+  [pageFlag("from-page", "The page that is copied"), pageFlag("to-page", "The page that is written over")],
+  (pages, flags) => {
+    const [from, to] = [flags.int("from-page"), flags.int("to-page")];
+    if (from === to) throw failure(`'--from-page' and '--to-page' have the same value: ${from}`);
+    if (to * pages.meta.pageSize >= pages.file.size()) throw failure(`the file has no page ${to}`);
+    const warning = pages.meta.freelist === undefined ? "" : `WARNING: the free list might have changed.\n${ADVICE}`;
+    return { pages: [renumbered(pages.read(from), to)], said: `${warning}The page ${from} was successfully copied to page ${to}\n` };
+  },
+);
+
+const clearPage = operation("clear-page", "Empties a page: its keys are lost", [pageFlag("pageId", "A branch or a leaf")], (pages, flags) => {
+  const id = flags.int("pageId");
+  if (id < 2) throw failure(`the pageId must be at least 2, but got ${id}`);
+  const page = pages.read(id);
+  const header = readPageHeader(page);
+  const type = pageTypeName(header.flags);
+  if (type !== "leaf" && type !== "branch") throw failure(`clear-page command failed: can't clear elements in ${goQuote(type)} page`);
+  writePageHeader(page, { ...header, count: 0, overflow: 0 });
+  const orphans = header.count > 0 && (type === "branch" || header.overflow > 0);
+  const warning = orphans ? `WARNING: The clearing has abandoned some pages that are not yet referenced from free list.\n${ADVICE}` : "";
+  return { pages: [page], said: `${warning}The page (${id}) was cleared\n` };
+});
+
+const abandon = operation("abandon", "Forgets the stored freelist", [], (pages) => ({
+  pages: [0, 1].map((id) => encodeMetaPage({ ...soundMeta(pages, id), freelist: undefined }, id)),
+  said: "The freelist was abandoned in both meta pages.\nIt may cause some delay on next startup because bbolt needs to scan the whole db to reconstruct the free list.\n",
+}));
+
+const rebuild = operation("rebuild", "Stores a freelist of all pages that no bucket uses", [], ({ meta }) => {
+  if (meta.freelist !== undefined) throw failure("the file already has freelist, please consider to abandon the freelist to forcibly rebuild it");
+  return {
+    pages: [],
+    said: "The freelist was successfully rebuilt.\n",
+    finish: async (output) => (await Database.open(nodeDisk, output, { storesFreelist: true, growth: "doubling" })).close(),
+  };
+});
+
+export const surgeryCommand: Command = {
+  use: "surgery <subcommand>",
+  short: "Makes a copy of a damaged database in which pages are changed",
+  commands: [
+    revertMetaPage,
+    copyPage,
+    clearPage,
+    { use: "freelist <subcommand>", short: "Forgets or makes the list of free pages", commands: [abandon, rebuild] },
+    ...["clear-page-elements", "meta"].map(notHere),
+  ],
+};
