@@ -1,5 +1,5 @@
 /** Reads POSIX extended regular expressions, with gawk's \s \S \w \W \y \< \>. */
-import type { Node } from "../text/tree.ts";
+import type { Node } from "../../ground/expressions/tree.ts";
 
 export class PatternFault extends Error {}
 

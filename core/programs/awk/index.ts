@@ -1,5 +1,5 @@
 /** awk, as POSIX describes it, with mawk's messages and what scripts use of gawk's functions. */
-import { ExpressionError } from "../text/expression-error.ts";
+import { ExpressionError } from "../../ground/expressions/expression-error.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { readCommandLine } from "./command-line.ts";
 import { PatternFault } from "./expression-syntax.ts";

@@ -2,9 +2,9 @@
  * Regular expressions as POSIX means them: of all matches that begin first, the longest. JavaScript's engine finds whether and where one
  * begins, but takes the first alternative that fits; where this may be a shorter one, the end is looked for anew.
  */
-import { AllWays, partsOf } from "../text/all-ways.ts";
-import { isAmbiguous } from "../text/ambiguity.ts";
-import type { Node } from "../text/tree.ts";
+import { AllWays, partsOf } from "../../ground/expressions/all-ways.ts";
+import { isAmbiguous } from "../../ground/expressions/ambiguity.ts";
+import type { Node } from "../../ground/expressions/tree.ts";
 import { readExpression } from "./expression-syntax.ts";
 
 export class Pattern {

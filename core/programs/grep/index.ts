@@ -2,7 +2,7 @@
 import { addAll } from "../../ground/platform/long-lists.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { textOf } from "../text/bytes.ts";
-import { ExpressionError } from "../text/expression-error.ts";
+import { ExpressionError } from "../../ground/expressions/expression-error.ts";
 import { fileError } from "../../ground/platform/system-words.ts";
 import { isStandardInput, piecesOf } from "../text/input.ts";
 import { TextOutput } from "../text/output.ts";

@@ -1,7 +1,7 @@
 /** Patterns of any of grep's languages, as one thing that finds them in a line. */
 import { wordCharacter } from "../text/characters.ts";
 import { Expression } from "../text/expression.ts";
-import { ExpressionError } from "../text/expression-error.ts";
+import { ExpressionError } from "../../ground/expressions/expression-error.ts";
 import { PerlExpression } from "../text/perl-expressions.ts";
 import { translate } from "../text/regular-expressions.ts";
 import type { GrepOptions } from "./options.ts";

@@ -1,6 +1,6 @@
 /** Reads a script. */
 import { member } from "../text/characters.ts";
-import { ExpressionError } from "../text/expression-error.ts";
+import { ExpressionError } from "../../ground/expressions/expression-error.ts";
 import { readEscape } from "../text/escapes.ts";
 import type { Action, Command, Script } from "./commands.ts";
 import { SedError } from "./errors.ts";

@@ -1,7 +1,7 @@
 /** `[a-z_]`, `[^[:space:]]`: POSIX' bracket expressions as JavaScript's. */
 import { type Alphabet, classNamed, member, noneOf } from "./characters.ts";
 import { readEscape } from "./escapes.ts";
-import { ExpressionError } from "./expression-error.ts";
+import { ExpressionError } from "../../ground/expressions/expression-error.ts";
 
 const UNMATCHED = "Unmatched [, [^, [:, [., or [=";
 

@@ -1,10 +1,10 @@
 /** An expression that finds what POSIX means: of all matches that begin first, the longest. */
-import { AllWays, partsOf } from "./all-ways.ts";
-import { isAmbiguous } from "./ambiguity.ts";
-import { boundedExpression } from "./bounded.ts";
-import { ExpressionError } from "./expression-error.ts";
+import { AllWays, partsOf } from "../../ground/expressions/all-ways.ts";
+import { isAmbiguous } from "../../ground/expressions/ambiguity.ts";
+import { boundedExpression } from "../../ground/expressions/bounded.ts";
+import { ExpressionError } from "../../ground/expressions/expression-error.ts";
 import { translate } from "./regular-expressions.ts";
-import { REPEATED_GROUP, treeOf } from "./tree.ts";
+import { REPEATED_GROUP, treeOf } from "../../ground/expressions/tree.ts";
 
 export interface Source {
   readonly source: string;

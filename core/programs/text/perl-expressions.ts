@@ -1,7 +1,7 @@
 /** Perl's expressions as JavaScript's. What JavaScript cannot say, such as recursion, is refused. */
 import { classNamed } from "./characters.ts";
-import { boundedExpression } from "./bounded.ts";
-import { ExpressionError } from "./expression-error.ts";
+import { boundedExpression } from "../../ground/expressions/bounded.ts";
+import { ExpressionError } from "../../ground/expressions/expression-error.ts";
 
 /** Letters behind a backslash that JavaScript knows in another way, or means otherwise. */
 const LETTERS: Readonly<Record<string, string>> = {

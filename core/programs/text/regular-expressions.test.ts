@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Expression } from "./expression.ts";
-import { ExpressionError } from "./expression-error.ts";
+import { ExpressionError } from "../../ground/expressions/expression-error.ts";
 import { type Syntax, translate } from "./regular-expressions.ts";
 
 const basic: Syntax = { extended: false, ofSed: false };

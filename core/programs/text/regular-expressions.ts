@@ -2,7 +2,7 @@
 import { readBracket } from "./brackets.ts";
 import { type Alphabet, literal, namedByLetter, noneOf } from "./characters.ts";
 import { readEscape, withoutNumbers } from "./escapes.ts";
-import { ExpressionError } from "./expression-error.ts";
+import { ExpressionError } from "../../ground/expressions/expression-error.ts";
 
 export interface Syntax {
   readonly extended: boolean;

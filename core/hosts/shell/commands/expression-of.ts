@@ -1,6 +1,6 @@
 /** The regular expression that a tool was given. */
 import { type Expression, posixExpression, type Wanted } from "../../../programs/text/expression.ts";
-import { ExpressionError } from "../../../programs/text/expression-error.ts";
+import { ExpressionError } from "../../../ground/expressions/expression-error.ts";
 import { Refusal } from "../../../programs/text/getopt.ts";
 
 /** @param before what the tool says ahead of the reason for which it is none @throws Refusal */

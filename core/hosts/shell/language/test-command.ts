@@ -2,7 +2,7 @@
 import type { TestExpression } from "unbash";
 import type { Runner } from "./builtins/builtin.ts";
 import { posixExpression } from "../../../programs/text/expression.ts";
-import { ExpressionError } from "../../../programs/text/expression-error.ts";
+import { ExpressionError } from "../../../ground/expressions/expression-error.ts";
 import { matches, unquoted } from "../../../programs/text/patterns.ts";
 import { traceQuoted } from "./quote.ts";
 import { conditionIn } from "./syntax.ts";

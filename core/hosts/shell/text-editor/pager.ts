@@ -1,7 +1,7 @@
 /** less: a text to look through, with the keys of vi. */
 import type { WholeTerminal } from "../terminal.ts";
 import { findPattern } from "./motions.ts";
-import { ExpressionError } from "../../../programs/text/expression-error.ts";
+import { ExpressionError } from "../../../ground/expressions/expression-error.ts";
 import { patternOf } from "./pattern.ts";
 import { Screen } from "./screen.ts";
 import { Text } from "./text.ts";

@@ -1,5 +1,5 @@
 /** Vim's patterns ("magic") and replacements as JavaScript has them. */
-import { boundedExpression } from "../../../programs/text/bounded.ts";
+import { boundedExpression } from "../../../ground/expressions/bounded.ts";
 
 const TURNED = new Set("(){}|+?");
 

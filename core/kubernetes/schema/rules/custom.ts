@@ -1,4 +1,6 @@
 /** The values of a custom resource against the JSON schema of its definition, with the wording of Kubernetes' structural validation. */
+import { testerOf } from "../../../ground/expressions/bounded.ts";
+import { ExpressionError } from "../../../ground/expressions/expression-error.ts";
 import { isDeepStrictEqual } from "node:util";
 import type { FieldError } from "../object.ts";
 import { isObject } from "../read.ts";
@@ -49,16 +51,18 @@ function bounds(schema: Json, value: unknown, field: string, into: FieldError[])
   }
 }
 
+/** As many as the definitions have patterns. */
+const testers = new Map<string, (text: string) => boolean>();
+
 /** A pattern that JavaScript cannot read (Go's syntax has its own corners) refuses nothing: the definition was accepted with it. */
 function patternMatches(pattern: string, value: string): boolean {
-  let expression: RegExp;
   try {
-    expression = new RegExp(pattern, "u");
+    if (!testers.has(pattern)) testers.set(pattern, testerOf(pattern));
+    return testers.get(pattern)!(value);
   } catch (error) {
-    if (error instanceof SyntaxError) return true;
+    if (error instanceof SyntaxError || error instanceof ExpressionError) return true;
     throw error;
   }
-  return expression.test(value);
 }
 
 export function validateSchema(schema: Json, value: unknown, field: string, into: FieldError[]): void {

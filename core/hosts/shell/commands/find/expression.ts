@@ -1,5 +1,5 @@
 /** find's expression: tests and actions, joined by `-o`, `!` and brackets, as GNU's findutils read them. */
-import { ExpressionError } from "../../../../programs/text/expression-error.ts";
+import { ExpressionError } from "../../../../ground/expressions/expression-error.ts";
 import { timeOf } from "../date.ts";
 import { type Found, kindOf, modeOf, nameOf } from "./file.ts";
 import { namePattern } from "../../../../programs/text/patterns.ts";

@@ -1,5 +1,6 @@
 /** An expression on which JavaScript's engine could work for ever, and that `all-ways.ts` cannot take, is given up in time: the whole lab waits for it. */
 import { createContext, Script } from "node:vm";
+import { AllWays } from "./all-ways.ts";
 import { isAmbiguous } from "./ambiguity.ts";
 import { ExpressionError } from "./expression-error.ts";
 import { type Node, REPEATED_GROUP, treeOf } from "./tree.ts";
@@ -34,14 +35,20 @@ function looksAroundInLoops(node: Node): boolean {
   return "of" in node ? looksAroundInLoops(node.of) : "parts" in node && node.parts.some(looksAroundInLoops);
 }
 
+/** It fits the same texts as the source, though not the same parts of them. */
+function trimmedTree(source: string): Node | undefined {
+  const tree = /\\k</.test(source) ? undefined : treeOf(source.replace(TRIMMINGS, "$1$2"));
+  return tree === undefined || looksAroundInLoops(tree) ? undefined : tree;
+}
+
 /** @returns false only where that is sure */
 export function mayTakeForEver(source: string, ignoresCase: boolean): boolean {
   if (!REPEATED_GROUP.test(source)) return false;
-  const tree = /\\k</.test(source) ? undefined : treeOf(source.replace(TRIMMINGS, "$1$2"));
+  const tree = trimmedTree(source);
   try {
-    return tree === undefined || looksAroundInLoops(tree) || isAmbiguous(tree, ignoresCase);
+    return tree === undefined || isAmbiguous(tree, ignoresCase);
   } catch (error) {
-    // a part that the tree has cut wrongly, as `\p{L}`
+    // a part that the tree has cut wrongly, as `\cJ`
     if (error instanceof SyntaxError) return true;
     throw error;
   }
@@ -50,4 +57,12 @@ export function mayTakeForEver(source: string, ignoresCase: boolean): boolean {
 /** As `new RegExp`; its searches may throw ExpressionError. */
 export function boundedExpression(source: string, flags: string): RegExp {
   return mayTakeForEver(source, flags.includes("i")) ? new Bounded(source, flags) : new RegExp(source, flags);
+}
+
+/** For who asks only whether a text fits, as Go's programs answer it: in time, whatever the expression. @throws SyntaxError */
+export function testerOf(source: string): (text: string) => boolean {
+  const expression = boundedExpression(source, "u");
+  const tree = expression instanceof Bounded ? trimmedTree(source) : undefined;
+  const ways = tree === undefined ? undefined : new AllWays(tree, "u");
+  return (text) => (ways === undefined ? expression.test(text) : ways.find(text, 0) !== undefined);
 }

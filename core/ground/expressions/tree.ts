@@ -12,7 +12,7 @@ export type Node =
 /** Without one, no expression can be read in very many ways. */
 export const REPEATED_GROUP = /\)[*+{]/;
 const REPEAT = /[*+?]|\{(\d+)(?:(,)(\d*))?\}/y;
-const ONE = /\[(?:\\.|[^\]\\])*\]|\\u[0-9a-f]{4}|\\[^]|[^]/uy;
+const ONE = /\[(?:\\.|[^\]\\])*\]|\\u[\da-fA-F]{4}|\\x[\da-fA-F]{2}|\\[upP]\{[^}]*\}|\\[^]|[^]/uy;
 
 class TreeReader {
   private at = 0;

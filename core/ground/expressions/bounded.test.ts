@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { boundedExpression, mayTakeForEver } from "./bounded.ts";
+import { boundedExpression, mayTakeForEver, testerOf } from "./bounded.ts";
 
 it.each([String.raw`(\d+\.){3}\d+`, String.raw`(?<!\w)v\d+(?<part>\.\d+?)+(?!\w)`, String.raw`"(?:[^"\\]|\\.)*"`, String.raw`(a)\1.*`])(
   "%s runs as it is",
@@ -20,4 +20,8 @@ it.each([
 it("finds and replaces as any other", () => {
   expect("aab-ab".replace(boundedExpression("(a+)+b", "g"), "<$1>")).toBe("<aa>-<a>");
   expect([..."aab-ab".matchAll(boundedExpression("(a+)+b", "g"))].map(({ index }) => index)).toEqual([0, 4]);
+});
+
+it.each([String.raw`^([a-z0-9]+[-.]?)+$`, String.raw`^(?:\p{L}+?\x2d?)+$`])("%s, as a custom resource may have it, is answered for a long name", (source) => {
+  expect(["-b", "!"].map((end) => testerOf(source)("a".repeat(200) + end))).toEqual([true, false]);
 });
