@@ -1,0 +1,154 @@
+/** auger extract, analyze and checksum: the keys of a member's database or of a snapshot, without a member. */
+import type { Bucket } from "../../etcd/bbolt/bucket.ts";
+import { Database } from "../../etcd/bbolt/database.ts";
+import { isTombstone, mainOf } from "../../etcd/mvcc/revision.ts";
+import { crc32c } from "../../ground/platform/crc32c.ts";
+import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { existsSync } from "../../ground/platform/rights/fs.ts";
+import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { DecodeError } from "../../kubernetes/schema/index.ts";
+import { ExitError } from "../cobra/command.ts";
+import type { FlagSet } from "../cobra/flags.ts";
+import { printAll } from "../print-all.ts";
+import type { ProgramIo } from "../program.ts";
+import { whenUnlocked } from "../when-unlocked.ts";
+import { failure, objectIn, written } from "./values.ts";
+
+/** Of each list that `analyze` prints. */
+const TOP = 12;
+
+/** What a command does with the buckets of the file that `--file` names. It waits for a member that has it. */
+export function inDatabase(read: (root: Bucket, flags: FlagSet) => Iterable<Buffer | string>) {
+  return async (flags: FlagSet, io: ProgramIo): Promise<void> => {
+    const name = flags.string("file");
+    if (name === "" || !existsSync(io.path(name))) throw failure(`file does not exist: ${name}`);
+    const database = await whenUnlocked(io, () => Database.open(nodeDisk, io.path(name), { readOnly: true, shared: true }));
+    const transaction = database.beginRead();
+    try {
+      await printAll(io, read(transaction.root, flags));
+    } finally {
+      transaction.rollback();
+      await database.close();
+    }
+  };
+}
+
+function bucketOf(root: Bucket, name: string): Bucket {
+  const bucket = root.bucket(Buffer.from(name));
+  if (bucket === undefined) throw failure(`invalid etcd boltdb: missing "${name}" bucket`);
+  return bucket;
+}
+
+/** Oldest first. @param until 0: all */
+function* changes(root: Bucket, until = 0): Iterable<{ readonly revision: Buffer; readonly pair: KeyValue }> {
+  for (const { key, value } of bucketOf(root, "key").entries()) {
+    if (until > 0 && mainOf(key) > until) return;
+    yield { revision: key, pair: KeyValue.decode(value) };
+  }
+}
+
+interface Key {
+  readonly name: Buffer;
+  /** where its last value is: a value that is kept would hold its whole page */
+  readonly revision: Buffer;
+  readonly bytes: number;
+  readonly versions: number;
+  readonly bytesOfAll: number;
+}
+
+/** Those that are not deleted, in order. */
+function keysAt(root: Bucket, until: number): Key[] {
+  const keys = new Map<string, Key>();
+  for (const { revision, pair } of changes(root, until)) {
+    const id = pair.key.toString("latin1");
+    const { versions = 0, bytesOfAll = 0 } = keys.get(id) ?? {};
+    const bytes = pair.value.length;
+    if (isTombstone(revision)) keys.delete(id);
+    else keys.set(id, { name: Buffer.from(pair.key), revision: Buffer.from(revision), bytes, versions: versions + 1, bytesOfAll: bytesOfAll + bytes });
+  }
+  return [...keys.values()].sort((one, other) => one.name.compare(other.name));
+}
+
+const valueOf = (root: Bucket, { revision }: Key): Buffer => KeyValue.decode(bucketOf(root, "key").get(revision)!).value;
+
+function unlessOther<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof ExitError || error instanceof DecodeError) return undefined;
+    throw error;
+  }
+}
+
+const FIELDS = new Map<string, (key: Key, root: Bucket) => string | number>([
+  ["key", ({ name }) => name.toString()],
+  ["value-size", ({ bytes }) => bytes],
+  ["all-versions-value-size", ({ bytesOfAll }) => bytesOfAll],
+  ["version-count", ({ versions }) => versions],
+  ["value", (key, root) => unlessOther(() => JSON.stringify(objectIn(valueOf(root, key)))) ?? "null"],
+]);
+export const FIELD_NAMES = [...FIELDS.keys()];
+
+function* listed(root: Bucket, flags: FlagSet): Iterable<string> {
+  const names = flags.string("fields").split(",");
+  const unknown = names.find((name) => !FIELDS.has(name));
+  if (unknown !== undefined) throw failure(`unrecognized field: ${unknown}`);
+  for (const key of keysAt(root, flags.int("revision")))
+    if (key.name.toString().startsWith(flags.string("keys-by-prefix"))) yield `${names.map((name) => FIELDS.get(name)!(key, root)).join(" ")}\n`;
+}
+
+/** Also of a key that was deleted, until a compaction. */
+function versioned(root: Bucket, flags: FlagSet): readonly (Buffer | string)[] {
+  const key = flags.string("key");
+  const pairs: KeyValue[] = [];
+  for (const { pair } of changes(root)) if (pair.key.toString() === key) pairs.push(pair);
+  if (flags.bool("list-versions")) return pairs.map(({ version }) => `${version}\n`);
+  const wanted = flags.string("version");
+  if (pairs.length === 0 && wanted === "") throw failure(`no versions found for key: ${key}`);
+  const found = pairs.findLast(({ version }) => (wanted === "" ? version > 0 : String(version) === wanted));
+  if (found === undefined) throw failure(`key not found: ${key}`);
+  if (found.value.length === 0) throw failure("0 byte value");
+  return flags.bool("raw") ? [found.value, "\n"] : [written(objectIn(found.value), flags.string("output"))];
+}
+
+export function extract(root: Bucket, flags: FlagSet): Iterable<Buffer | string> {
+  if (flags.string("key") !== "") {
+    if (flags.changed("keys-by-prefix")) throw failure("--keys-by-prefix and --key may not be used together");
+    return versioned(root, flags);
+  }
+  const alone = ["list-versions", "version"].find((name) => flags.changed(name));
+  if (alone !== undefined) throw failure(`--${alone} may only be used with --key`);
+  return listed(root, flags);
+}
+
+export function* analyze(root: Bucket): Iterable<string> {
+  const keys = keysAt(root, 0).map((key) => {
+    const object = unlessOther(() => objectIn(valueOf(root, key)));
+    return { ...key, type: object && `${object.apiVersion}/${object.kind}` };
+  });
+  const sum = (of: (key: Key) => number): number => keys.reduce((total, key) => total + of(key), 0);
+  yield `Total kubernetes objects: ${keys.length}\n`;
+  yield `Total (all revisions) storage used by kubernetes objects: ${sum(({ name, versions, bytesOfAll }) => name.length * versions + bytesOfAll)}\n`;
+  yield `Current (latest revision) storage used by kubernetes objects: ${sum(({ name, bytes }) => name.length + bytes)}\n`;
+  const counts = new Map<string, number>();
+  for (const { type } of keys) if (type !== undefined) counts.set(type, (counts.get(type) ?? 0) + 1);
+  yield "\nMost common kubernetes types:\n";
+  for (const [type, count] of [...counts].sort((one, other) => other[1] - one[1]).slice(0, TOP)) yield `\t${count}\t${type}\n`;
+  yield "\nLargest objects (byte size sum of all revisions):\n";
+  for (const { bytesOfAll, name, type } of keys.sort((one, other) => other.bytesOfAll - one.bytesOfAll).slice(0, TOP))
+    yield `\t${bytesOfAll}\t${name.toString()} (${type ?? "/"})\n`;
+}
+
+export function checksum(root: Bucket, flags: FlagSet): Iterable<string> {
+  const mark = bucketOf(root, "meta").get(Buffer.from("finishedCompactRev"));
+  const compacted = mark === undefined ? 0 : mainOf(mark);
+  const until = flags.int("revision");
+  if (until > 0 && until < compacted) throw failure("required revision has been compacted");
+  let sum = crc32c(Buffer.from("key"));
+  let last = compacted;
+  for (const key of keysAt(root, until)) {
+    sum = crc32c(valueOf(root, key), crc32c(key.name, sum));
+    last = Math.max(last, mainOf(key.revision));
+  }
+  return [`checksum: ${sum}\ncompact-revision: ${compacted}\nrevision: ${last}\n`];
+}

@@ -1,0 +1,73 @@
+/** Sizes and the sum are those that auger itself prints for this database. It does not judge here: its module is not among the pinned ones. */
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, it } from "vitest";
+import { Database } from "../../core/etcd/bbolt/database.ts";
+import { encodeRevision } from "../../core/etcd/mvcc/revision.ts";
+import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
+import { KeyValue } from "../../core/ground/proto/gen/mvccpb.ts";
+import { encodeStored } from "../../core/kubernetes/schema/index.ts";
+import { auger } from "../../core/programs/auger/index.ts";
+import { runProgram } from "./program-run.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "quorum-lab-auger-"));
+const file = join(folder, "db");
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const keyOf = (name: string): string => `/registry/configmaps/default/${name}`;
+const stored = (name: string, a: string): Buffer => encodeStored({ apiVersion: "v1", kind: "ConfigMap", metadata: { name }, data: { a } });
+
+beforeAll(async () => {
+  const database = await Database.open(nodeDisk, file, { growth: "doubling" });
+  const transaction = database.beginWrite();
+  transaction.root.createBucket(Buffer.from("meta"));
+  const keys = transaction.root.createBucket(Buffer.from("key"));
+  // version 0 is a deletion
+  for (const [at, [name, version, text]] of (
+    [
+      ["kept", 1, "one"],
+      ["gone", 1, "precious"],
+      ["kept", 2, "second"],
+      ["gone", 0, ""],
+    ] as const
+  ).entries()) {
+    const pair = KeyValue.create({ key: Buffer.from(keyOf(name)), version, ...(version > 0 && { value: stored(name, text) }) });
+    keys.put(encodeRevision(at + 2, 0, version === 0), KeyValue.encode(pair));
+  }
+  await transaction.commit();
+  await database.close();
+});
+
+async function said(line: string, input = ""): Promise<string> {
+  const { stdout, stderr } = await runProgram(auger, line.replace("DB", file).split(" "), input);
+  return stdout + stderr.split("\n")[0]!;
+}
+
+it("brings back an object that was deleted, and an earlier version of one", async () => {
+  expect(await said(`extract -f DB -k ${keyOf("gone")}`)).toMatch(/^apiVersion: v1\ndata:\n {2}a: precious\nkind: ConfigMap\n/);
+  expect(await said(`extract -f DB -k ${keyOf("gone")} --list-versions`)).toBe("1\n0\n");
+  expect(await said(`extract -f DB -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"second"}');
+  expect(await said(`extract -f DB -k ${keyOf("kept")} -v 1 -o json`)).toContain('"data":{"a":"one"}');
+});
+
+it("lists, counts and sums the keys of a revision", async () => {
+  expect(await said("extract -f DB --fields key,version-count,value-size,all-versions-value-size")).toBe(`${keyOf("kept")} 2 62 121\n`);
+  expect(await said(`extract -f DB -r 3 --keys-by-prefix ${keyOf("g")}`)).toBe(`${keyOf("gone")}\n`);
+  expect(await said("checksum -f DB -r 3")).toBe("checksum: 4181759295\ncompact-revision: 0\nrevision: 3\n");
+  expect(await said("analyze -f DB")).toMatch(/^Total kubernetes objects: 1\n[^]*\t1\tv1\/ConfigMap\n[^]*\t121\t\S+kept \(v1\/ConfigMap\)\n$/);
+});
+
+it("reads what it has written, also behind the line of its key", async () => {
+  const value = await said("encode -f yaml", "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: kept}\ndata:\n  a: |\n    text\n");
+  expect(value).toBe(stored("kept", "text\n").toString("latin1"));
+  expect(await said("decode --meta-only", `${keyOf("kept")}\n${value}\n`)).toBe("TypeMeta.APIVersion: v1\nTypeMeta.Kind: ConfigMap\n");
+});
+
+it.each([
+  ["extract -f DB --filter x", "", "unknown flag: --filter"],
+  ["extract -f DB -k none", "", "no versions found for key: none"],
+  ["extract -f DB --list-versions", "", "--list-versions may only be used with --key"],
+  ["decode", "", "no input data"],
+  ["decode", "k8s:enc:aescbc:v1:key1:{", "the value is encrypted at rest (k8s:enc:aescbc:v1:key1): only the API server has the key"],
+])("refuses %s", async (line, input, words) => expect(await said(line, input)).toBe(`Error: ${words}`));
