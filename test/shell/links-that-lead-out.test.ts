@@ -21,6 +21,7 @@ const WRITERS = [
   'echo 1 | tee g > h; cp -P f g.bak; sed -i.bak s/1/2/ g; sed -i"out/*" s/1/2/ h; sed -i"$(readlink out)/*" s/1/2/ g',
   "mkdir -p s/out; echo 1 | tee s/r > s/out/b; mkdir t; cp -P out t; cp -P f t/r; rsync -a --delete s/ t; cp -P f b.db.part; etcdctl snapshot save b.db",
   "sed -i s/o/x/ out/secret; tar -cf t.tar -C /etc hosts; tar -xf t.tar -C out; split /etc/hosts out/h; mktemp out/XXXX; dd if=/etc/hosts of=out/i",
+  'mkdir -p u/out v; echo 1 > u/out/secret; cp -P out v; rsync -aR out/secret v; rsync -ab --backup-dir=../out u/ v; rsync -aI --inplace --link-dest="$PWD" u/ w',
   "yq -i .a=1 f; unlink out/secret; openssl base64 -in /etc/hosts -out out/j",
   "chmod -R 777 out/; find -L . -name 'secret' -delete; find out/ -delete; rm -rf out/sub out/* out/",
 ] as const;

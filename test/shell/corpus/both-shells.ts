@@ -25,14 +25,34 @@ const ARCHIVE = /\.(tar|t?gz|bz2|xz|zst)$/;
 const PATH = "/usr/bin:/bin";
 
 /** Programs that not every machine has. */
-const OPTIONAL = ["bc", "bzip2", "column", "curl", "envsubst", "file", "flock", "jq", "openssl", "patch", "pgrep", "strings", "wget", "xxd", "xz"];
+const OPTIONAL = [
+  "bc",
+  "bzip2",
+  "column",
+  "curl",
+  "envsubst",
+  "file",
+  "flock",
+  "jq",
+  "logrotate",
+  "openssl",
+  "patch",
+  "pgrep",
+  "rsync",
+  "strings",
+  "wget",
+  "xxd",
+  "xz",
+];
 
 export const hasBash = spawnSync("bash", ["--norc", "-c", ":"]).status === 0;
-const absent = OPTIONAL.filter((name) => hasBash && spawnSync("bash", ["--norc", "-c", `type -P ${name}`], { env: { PATH } }).status !== 0);
+const absent = OPTIONAL.filter(
+  (name) => hasBash && spawnSync("bash", ["--norc", "-c", `type -P ${name}`], { env: { PATH: `${PATH}:/usr/sbin` } }).status !== 0,
+);
 
 /** @returns the programs that a script runs and this machine does not have */
 export function lacking(script: string): readonly string[] {
-  return absent.filter((name) => new RegExp(`(^|[|;&(]) *${name}\\b`, "m").test(script));
+  return absent.filter((name) => new RegExp(`(^|[|;&({]) *${name}\\b`, "m").test(script));
 }
 
 /** Tests may run as root: a script that sets the clock, the network or the kernel's modules is to fail, and not to change the machine. */

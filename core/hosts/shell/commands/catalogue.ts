@@ -81,7 +81,7 @@ export { commands as processes } from "./processes.ts";
 export { commands as ps } from "./ps/index.ts";
 export { commands as resources } from "./resources.ts";
 export { commands as rm } from "./rm.ts";
-export { commands as rsync } from "./rsync.ts";
+export { commands as rsync } from "./rsync/index.ts";
 export { commands as scheduleTools } from "./schedule-tools.ts";
 export { commands as scp } from "./scp.ts";
 export { commands as sed } from "./sed.ts";

@@ -88,10 +88,12 @@ describe("rsync", () => {
     const ran = await runLines(
       world,
       "mkdir -p b/c; echo 1 > b/x; echo 2 > b/c/y; touch -d @1000 b/x; rsync -a b m2:/root/; ssh m2 'stat -c %Y b/x; cat b/c/y'",
-      "rm b/x; echo 3 > b/z; rsync -av --delete --exclude '*.part' b/ m2:/root/b",
+      "rm b/x; echo 3 > b/z; rsync -avO --delete --exclude '*.part' b/ m2:/root/b",
       "ssh m2 ls b; rsync -a m2:b/z .; cat z; rsync b /tmp; rsync none /tmp; echo $?; rsync m2:a m3:b; rsync -a b m9:",
     );
-    expect(ran.out).toBe("1000\n2\nsending incremental file list\ndeleting x\nz\n\ntotal size is 4\nc\nz\n3\nskipping directory b\n23\n");
+    expect(ran.out.replace(/[\d.]+ bytes\/sec/, "N bytes/sec")).toBe(
+      "1000\n2\nsending incremental file list\ndeleting x\nz\n\nsent 2 bytes  received 0 bytes  N bytes/sec\ntotal size is 4  speedup is 2.00\nc\nz\n3\nskipping directory b\n23\n",
+    );
     expect(ran.err).toMatch(/link_stat "\/root\/none" failed[^]*cannot both be remote[^]*resolve hostname m9/);
   });
 

@@ -5,21 +5,24 @@ import { fileError } from "../../../../ground/platform/system-words.ts";
 import { filesOf } from "../../language/globs.ts";
 import type { Commands, ShellControl } from "../command.ts";
 import { type Tool, tool } from "../tool.ts";
-import { type LogBlock, readConfiguration } from "./configuration.ts";
+import { Configuration, type ConfigurationSource, type LogBlock } from "./configuration.ts";
 import { HOUR_MS, readState, reasonToWait, stateText } from "./due.ts";
-import { Rotation, RotationError } from "./rotation.ts";
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "../../../../ground/platform/rights/fs.ts";
+import { oldFolderOf, Rotation, RotationError } from "./rotation.ts";
+import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "../../../../ground/platform/rights/fs.ts";
 
 const STATE = "/var/lib/logrotate/status";
 const USAGE = "Usage: logrotate [-dfv] [-s|--state STATEFILE] <configfile>\n";
 const DRY =
   "warning: logrotate in debug mode does nothing except printing debug messages!  Consider using verbose mode (-v) instead if this is not what you want.\n\n";
+/** What editors and packages leave in a folder of settings. */
+const LEFT_OVER = /(?:~|,v|\.(?:bak|disabled|swp|dpkg-\w+|rpm\w+|ucf-\w+))$/;
 const TIMES = { hour: "hourly", day: "after 1 days", week: "weekly", month: "monthly", year: "yearly" } as const;
 
 const minute = (at: number): string => new Date(at).toISOString().slice(0, 16).replace("T", " ");
 
-class Run {
+class Run implements ConfigurationSource {
   failed = false;
+  private readonly named = new Set<string>();
   private readonly now = new Date();
   private readonly dry: boolean;
 
@@ -35,33 +38,59 @@ class Run {
   readonly say = (text: string): void => void ((this.dry || this.options.has("v")) && this.io.stderr.write(`${text}\n`));
 
   fail(problem: string): void {
-    this.io.stderr.write(`error: ${problem}\n`);
-    this.failed = true;
+    this.complain(problem, true);
   }
 
-  /** A file, or all those of a folder. */
-  blocksOf(name: string): LogBlock[] {
+  complain(problem: string, fails: boolean): void {
+    this.io.stderr.write(`error: ${problem}\n`);
+    this.failed ||= fails;
+  }
+
+  textsOf(name: string): ReturnType<ConfigurationSource["textsOf"]> {
     try {
       if (statSync(this.io.path(name)).isDirectory())
         return readdirSync(this.io.path(name))
+          .filter((file) => !LEFT_OVER.test(file) && statSync(this.io.path(posix.join(name, file))).isFile())
           .sort()
-          .flatMap((file) => this.blocksOf(posix.join(name, file)));
+          .flatMap((file) => this.textsOf(posix.join(name, file)));
       this.say(`reading config file ${name}`);
-      return readConfiguration(readFileSync(this.io.path(name), "utf8"), (line, problem) => this.fail(`${name}:${line} ${problem}`));
+      return [{ name, text: readFileSync(this.io.path(name), "utf8") }];
     } catch (error) {
       this.fail(`cannot stat ${name}: ${fileError(error)}`);
       return [];
     }
   }
 
-  async rotate(block: LogBlock): Promise<void> {
+  /** The logs of a block, before any is rotated; undefined where the block does not count. */
+  async logsOf(block: LogBlock): Promise<string[] | undefined> {
+    const logs: string[] = [];
+    for (const pattern of block.patterns) {
+      const found = await filesOf(pattern, "/", this.shell.fileSystem, { dots: false, ignoreCase: false, star: false });
+      if (found.length === 0 && !block.missingOk) this.fail(`stat of ${pattern} failed: No such file or directory`);
+      logs.push(...found.filter((name) => statSync(this.io.path(name)).isFile()));
+    }
+    const twice = logs.find((log) => this.named.has(log));
+    if (twice !== undefined) return void this.fail(`${block.from} duplicate log entry for ${twice}`);
+    for (const log of logs) {
+      this.named.add(log);
+      const folder = oldFolderOf(log, block);
+      if (existsSync(this.io.path(folder))) continue;
+      if (block.oldDirMode === undefined) return void this.fail(`${block.to} error verifying olddir path ${folder}: No such file or directory`);
+      if (this.dry) continue;
+      mkdirSync(this.io.path(folder), { recursive: true });
+      chmodSync(this.io.path(folder), block.oldDirMode);
+    }
+    return logs;
+  }
+
+  async rotate(block: LogBlock, logs: readonly string[]): Promise<void> {
     const { patterns, scripts } = block;
     // as logrotate keeps them, and hands them to scripts
     const all = patterns.map((pattern) => `${pattern} `).join("");
     const when = this.options.has("f") ? "forced from command line" : block.every === "size" ? `${block.size} bytes` : TIMES[block.every];
     this.say(`\nrotating pattern: ${all} ${when} (${block.rotate === 0 ? "no old logs will be kept" : `${block.rotate} rotations`})`);
     this.say(`empty log files are ${block.ifEmpty ? "" : "not "}rotated, old logs are removed`);
-    const due = (await this.logsOf(block)).filter((log) => this.isDue(block, log));
+    const due = logs.filter((log) => this.isDue(block, log));
     if (due.length === 0) return;
     if (!(await this.script("firstaction", scripts, all)) || (block.sharedScripts && !(await this.script("prerotate", scripts, all)))) return;
     const done: (() => Promise<void>)[] = [];
@@ -69,11 +98,11 @@ class Run {
       const rotation = new Rotation(this.io, this.options.accounts, block, log, this.say, this.dry);
       this.say(`rotating log ${log}, log->rotateCount is ${block.rotate}`);
       try {
-        if (!block.sharedScripts && !(await this.script("prerotate", scripts, log, all))) continue;
+        if (!block.sharedScripts && !(await this.script("prerotate", scripts, log, { of: all }))) continue;
         const name = await rotation.turn(this.now);
         this.state.set(log, this.now.getTime());
         if (block.sharedScripts) done.push(() => rotation.finish(name));
-        else if (await this.script("postrotate", scripts, log, all)) await rotation.finish(name);
+        else if (await this.script("postrotate", scripts, log, { of: all, rotated: name })) await rotation.finish(name);
       } catch (error) {
         if (!(error instanceof RotationError) && (error as NodeJS.ErrnoException).code === undefined) throw error;
         this.fail(error instanceof RotationError ? error.message : `${log}: ${fileError(error)}`);
@@ -81,16 +110,6 @@ class Run {
     }
     if (done.length > 0 && (await this.script("postrotate", scripts, all))) for (const finish of done) await finish();
     await this.script("lastaction", scripts, all);
-  }
-
-  private async logsOf({ patterns, missingOk }: LogBlock): Promise<string[]> {
-    const logs: string[] = [];
-    for (const pattern of patterns) {
-      const found = await filesOf(pattern, "/", this.shell.fileSystem, { dots: false, ignoreCase: false, star: false });
-      if (found.length === 0 && !missingOk) this.fail(`stat of ${pattern} failed: No such file or directory`);
-      logs.push(...found.filter((name) => statSync(this.io.path(name)).isFile()));
-    }
-    return logs;
   }
 
   private isDue(block: LogBlock, log: string): boolean {
@@ -105,13 +124,14 @@ class Run {
     return reason === undefined;
   }
 
-  /** @param of the block's logs, where it runs for one of them @returns false where it failed */
-  private async script(name: string, scripts: LogBlock["scripts"], log: string, of?: string): Promise<boolean> {
+  /** @param one where it runs for one log: of which, and what that is called now @returns false where it failed */
+  private async script(name: string, scripts: LogBlock["scripts"], log: string, one?: { readonly of: string; readonly rotated?: string }): Promise<boolean> {
     const script = scripts[name];
     if (script === undefined) return true;
     this.say(`running ${name} script`);
-    if (this.dry || (await this.io.spawn?.(["sh", "-c", script, "logrotate_script", log], {})) === 0) return true;
-    this.fail(of === undefined ? `error running shared ${name} script for '${log}'` : `error running non-shared ${name} script for ${log} of '${of}'`);
+    if (this.dry || (await this.io.spawn?.(["sh", "-c", script, "logrotate_script", log, ...(one?.rotated === undefined ? [] : [one.rotated])], {})) === 0)
+      return true;
+    this.fail(one === undefined ? `error running shared ${name} script for '${log}'` : `error running non-shared ${name} script for ${log} of '${one.of}'`);
     return false;
   }
 }
@@ -126,9 +146,12 @@ async function logrotate(call: Tool): Promise<number> {
   const file = io.path(call.value("s") ?? STATE);
   const state = readState(existsSync(file) ? readFileSync(file, "utf8") : "");
   const run = new Run(io, shell, call, state);
-  const blocks = words.flatMap((name) => run.blocksOf(name));
-  run.say(`Reading state from file: ${call.value("s") ?? STATE}\n\nHandling ${blocks.length} logs`);
-  for (const block of blocks) await run.rotate(block);
+  const configuration = new Configuration(run);
+  for (const name of words) configuration.read(name);
+  const blocks = new Map<LogBlock, string[] | undefined>();
+  for (const block of configuration.blocks) blocks.set(block, await run.logsOf(block));
+  run.say(`Reading state from file: ${call.value("s") ?? STATE}\n\nHandling ${blocks.size} logs`);
+  for (const [block, logs] of blocks) if (logs !== undefined) await run.rotate(block, logs);
   if (!call.has("d")) {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, stateText(state));

@@ -50,11 +50,11 @@ describe("logrotate", () => {
   it("only tells with -d, and names what it does not know", async () => {
     const ran = await runLines(
       world,
-      configured("/var/log/etcd/x.log {\n rotate 1\n olddir /x\n}\n/var/log/etcd/none.log {\n}"),
+      configured("/var/log/etcd/x.log {\n rotate 1\n oldest /x\n}\n/var/log/etcd/none.log {\n}"),
       "echo x > x.log; logrotate -df /root/rotate; echo $?; ls",
     );
     expect(ran.out).toBe("1\nx.log\n");
-    expect(ran.err).toContain("error: /root/rotate:3 unknown option 'olddir' -- ignoring line\n");
+    expect(ran.err).toContain("error: /root/rotate:3 unknown option 'oldest' -- ignoring line\n");
     expect(ran.err).toContain("renaming /var/log/etcd/x.log to /var/log/etcd/x.log.1\n");
     expect(ran.err).toContain("error: stat of /var/log/etcd/none.log failed: No such file or directory\n");
   });
