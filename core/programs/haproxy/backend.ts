@@ -24,7 +24,7 @@ export class Backend {
 
   /** Those that are up, in the order in which they are tried for the next connection. */
   next(): readonly Server[] {
-    const up = this.proxy.servers.filter((one) => !this.down.has(one));
+    const up = this.proxy.servers.filter((one) => !one.disabled && !this.down.has(one));
     const active = up.some(({ backup }) => !backup) ? up.filter(({ backup }) => !backup) : up.slice(0, 1);
     const first = this.proxy.balance === "first" ? 0 : this.turn++ % Math.max(1, active.length);
     return [...active.slice(first), ...active.slice(0, first)];

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { readConfiguration } from "./configuration.ts";
+import { backendOf, readConfiguration } from "./configuration.ts";
 
 const TEXT = `defaults
     mode http
@@ -39,4 +39,14 @@ it("a slip is refused with its line", () => {
   expect(alerts("backup", "bakup")).toEqual(["parsing [h.cfg:14] : 'server planes/m2' : unknown keyword 'bakup'."]);
   expect(alerts("backend planes\nbackend", "backend plane\nbackend")).toEqual(["Proxy 'api': unable to find required default_backend: 'plane'."]);
   expect(alerts("    mode tcp\n", "")).toEqual([expect.stringContaining("http frontend 'api' tries to use incompatible tcp backend")]);
+});
+
+it.each([
+  ["use_backend planes", "planes"],
+  ["use_backend planes if { dst_port 6443 }", "planes"],
+  ["default_backend other\nuse_backend planes if api", "other"],
+  ["default_backend other\nuse_backend planes", "planes"],
+])("%j leads to %s", (lines, backend) => {
+  const { proxies } = readConfiguration(`${TEXT.replace("default_backend planes", lines)}backend other\nmode tcp\n`, "h.cfg");
+  expect(backendOf(proxies[0]!)).toBe(backend);
 });

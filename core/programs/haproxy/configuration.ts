@@ -1,10 +1,14 @@
 /** haproxy.cfg, as far as a load balancer before API servers or etcd needs it. What haproxy knows and does not matter here is taken; a slip is refused. Pure. */
+import { BALANCES, IDLE, IN_GLOBAL, OPTIONS, SECTIONS, SERVER_FLAGS, SERVER_VALUES, TIMEOUTS } from "./keywords.ts";
 
 export interface Server {
   readonly name: string;
   readonly host: string;
+  /** 0: the one at which the client has come in */
   readonly port: number;
   readonly backup: boolean;
+  /** it is given no connection */
+  readonly disabled: boolean;
   /** undefined: it is taken to be up */
   readonly check: { readonly tls: boolean; readonly port: number; readonly everyMs: number; readonly rise: number; readonly fall: number } | undefined;
 }
@@ -16,6 +20,8 @@ export interface Proxy {
   mode: string;
   balance: string;
   backend: string | undefined;
+  /** of `use_backend`, with the words behind each: no condition is judged here */
+  readonly uses: (readonly string[])[];
   /** of the health check; undefined: a connection is enough */
   path: string | undefined;
   /** undefined: any 2xx or 3xx */
@@ -32,35 +38,50 @@ export interface Proxy {
   readonly servers: Server[];
 }
 
-const SECTIONS = /^(global|defaults|frontend|backend|listen|resolvers|userlist|peers|mailers)$/;
-const IDLE =
-  /^(acl|compression|description|errorfile|http-request|http-response|log|log-format|maxconn|monitor-uri|no|retries|tcp-check|tcp-request|use_backend)$/;
-const WITH_VALUE = /^(ca-file|crt|downinter|fall|fastinter|inter|maxconn|maxqueue|on-marked-down|port|rise|slowstart|sni|verify|weight)$/;
 const UNITS_MS: Readonly<Record<string, number>> = { "": 1, ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 class LineError extends Error {}
 
-function timeOf(text = ""): number {
-  const [, count, unit = ""] = /^(\d+)(ms|s|m|h|d)?$/.exec(text) ?? [];
-  if (count === undefined) throw new LineError(`unexpected character in time '${text}'`);
+function timeOf(text: string): number {
+  const [, count, unit = ""] = /^(\d+)(ms|s|m|h|d)?/.exec(text) ?? [];
+  if (count === undefined || /^\d+[^\dmshdu]/.test(text)) throw new LineError(`unexpected character in time '${text}'`);
   return Number(count) * UNITS_MS[unit]!;
 }
 
-function placeOf(text = ""): { readonly host: string; readonly port: number } {
-  const [, host = "", port] = /^(.*):(\d+)$/.exec(text) ?? [];
-  if (port === undefined || Number(port) > 65_535) throw new LineError(`missing or invalid port in address '${text}'`);
-  return { host, port: Number(port) };
+/** @returns the port 0 where there is none */
+function placeOf(text: string): { readonly host: string; readonly port: number } {
+  const [, host = "", port = "0"] = /^(?:ipv[46]@)?(.*?)(?::(\d+))?$/s.exec(text)!;
+  if (Number(port) > 65_535) throw new LineError(`invalid port '${port}'`);
+  if (/^[^:]+:[^:]*$/.test(host)) throw new LineError(`could not resolve address '${host}'.`);
+  // a host has no address of IPv6, and "all" of those are all of the others too
+  return { host: host === "::" || host === "[::]" ? "*" : host, port: Number(port) };
 }
 
-function serverOf(proxy: Proxy, [name = "", address, ...own]: readonly string[]): Server {
-  const words = [...proxy.usual, ...own];
+function bindOf(text: string): Proxy["binds"][number] {
+  const place = placeOf(text);
+  if (place.port === 0) throw new LineError(`'bind' : missing port specification in '${text}'`);
+  return place;
+}
+
+/** What stands behind a server's address, by its keywords. @param lead of a refusal */
+function serverWords(words: readonly string[], lead: string): ReadonlyMap<string, string> {
   const said = new Map<string, string>();
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!;
-    if (!WITH_VALUE.test(word) && !/^(backup|check|check-ssl|ssl)$/.test(word))
-      throw new LineError(`'server ${proxy.name}/${name}' : unknown keyword '${word}'.`);
-    said.set(word, WITH_VALUE.test(word) ? (words[++at] ?? "") : "");
+    if (!SERVER_VALUES.test(word) && !SERVER_FLAGS.test(word)) throw new LineError(`${lead}unknown keyword '${word}'.`);
+    const value = SERVER_VALUES.test(word) ? words[++at] : "";
+    if (value === undefined) throw new LineError(`${lead}'${word}' expects an argument.`);
+    if ((word === "rise" || word === "fall") && !(Number(value) > 0)) throw new LineError(`${lead}'${word}' has to be > 0.`);
+    said.delete(word === "enabled" ? "disabled" : word.replace(/^no-/, ""));
+    said.set(word, value);
   }
+  return said;
+}
+
+function serverOf(proxy: Proxy, [name = "", address = "", ...own]: readonly string[], verifies: boolean): Server {
+  const lead = `'server ${proxy.name}/${name}' : `;
+  if (address === "") throw new LineError("'server' expects <name> and <addr>[:<port>] as arguments.");
+  const said = serverWords([...proxy.usual, ...own], lead);
   const place = placeOf(address);
   const number = (word: string, otherwise: number): number => Number(said.get(word) ?? otherwise);
   const check = {
@@ -70,27 +91,56 @@ function serverOf(proxy: Proxy, [name = "", address, ...own]: readonly string[])
     rise: number("rise", 2),
     fall: number("fall", 3),
   };
-  return { name, ...place, backup: said.has("backup"), check: said.has("check") ? check : undefined };
+  if ((check.tls || proxy.checksByTls) && (said.get("verify") ?? (verifies ? "required" : "none")) !== "none" && !said.has("ca-file"))
+    throw new LineError(
+      `${lead}verify is enabled by default but no CA file specified. Set 'verify none' on each 'server' line, or 'ssl-server-verify none' in the global section.`,
+    );
+  if (said.has("check") && check.port === 0) throw new LineError(`server '${name}' has neither service port nor check port.`);
+  const disabled = said.has("disabled");
+  return { name, ...place, backup: said.has("backup"), disabled, check: said.has("check") && !disabled ? check : undefined };
 }
 
-function take(proxy: Proxy, keyword: string, words: readonly string[]): void {
+function takeTimeout(proxy: Proxy, [name = "", value, more]: readonly string[]): void {
+  if (!TIMEOUTS.includes(name)) throw new LineError(`'timeout' supports ${TIMEOUTS.map((one) => `'${one}'`).join(", ")} (got '${name}')`);
+  if (value === undefined) throw new LineError(`'timeout ${name}' expects an integer value (in milliseconds)`);
+  if (more !== undefined) throw new LineError(`'timeout ${name}' : unexpected extra argument '${more}' after value '${value}'.`);
+  const ms = timeOf(value);
+  if (name === "check") proxy.checkMs = ms;
+  if (name === "client" || name === "server") proxy.idleMs = ms;
+}
+
+/** @param verifies the certificates of servers are, unless a line says otherwise */
+function take(proxy: Proxy, keyword: string, words: readonly string[], verifies: boolean): void {
   const [first = "", second = ""] = words;
   const path = words.find((word) => word.startsWith("/"));
   if (keyword === "mode" && !/^(tcp|http)$/.test(first)) throw new LineError(`unknown proxy mode '${first}'.`);
+  if (keyword === "balance" && first !== "" && !BALANCES.test(first))
+    throw new LineError(
+      "balance only supports 'roundrobin', 'static-rr', 'leastconn', 'source', 'uri', 'url_param', 'hdr(name)' and 'rdp-cookie(name)' options.",
+    );
+  if (keyword === "option" && !OPTIONS.test(first)) throw new LineError(`unknown option '${first}'.`);
+  if (/^(default|use)_backend$/.test(keyword) && first === "") throw new LineError(`'${keyword}' expects a backend name.`);
   if (keyword === "mode" || keyword === "balance") proxy[keyword] = first;
-  else if (keyword === "bind") proxy.binds.push(...first.split(",").map(placeOf));
+  else if (keyword === "bind") proxy.binds.push(...first.split(",").map(bindOf));
   else if (keyword === "default_backend") proxy.backend = first;
-  else if (keyword === "default-server") proxy.usual = words;
-  else if (keyword === "server") proxy.servers.push(serverOf(proxy, words));
+  else if (keyword === "use_backend") proxy.uses.push(words);
+  else if (keyword === "default-server") {
+    serverWords(words, "");
+    proxy.usual = [...proxy.usual, ...words];
+  } else if (keyword === "server") proxy.servers.push(serverOf(proxy, words, verifies));
   else if (keyword === "stats") proxy.stats = true;
-  else if (keyword === "timeout" && first === "check") proxy.checkMs = timeOf(second);
-  else if (keyword === "timeout") proxy.idleMs = first === "client" || first === "server" ? timeOf(second) : proxy.idleMs;
+  else if (keyword === "timeout") takeTimeout(proxy, words);
   else if (keyword === "option") proxy.path = first === "httpchk" ? (path ?? "/") : proxy.path;
   else if (keyword === "http-check") {
     proxy.path = path ?? proxy.path;
     proxy.checksByTls ||= first === "connect" && words.includes("ssl");
     if (first === "expect" && second === "status") proxy.status = Number(words[2]);
   } else if (!IDLE.test(keyword)) throw new LineError(`unknown keyword '${keyword}' in '${proxy.kind}' section`);
+}
+
+/** Where a frontend's connections go: a rule without a condition, else the default, else the first rule. */
+export function backendOf({ uses, backend, name }: Proxy): string {
+  return uses.find(({ length }) => length === 1)?.[0] ?? backend ?? uses[0]?.[0] ?? name;
 }
 
 /** @returns the proxies, and what is wrong in haproxy's words */
@@ -107,23 +157,39 @@ export function readConfiguration(text: string, file: string): { readonly proxie
     checkMs: 0,
     usual: [],
   };
-  let defaults: Omit<Proxy, "kind" | "name" | "binds" | "servers"> = plain;
+  let defaults: Omit<Proxy, "kind" | "name" | "binds" | "servers" | "uses"> = plain;
   let section: Proxy | undefined;
   const [proxies, alerts] = [[] as Proxy[], [] as string[]];
-  for (const [index, line] of text.split("\n").entries()) {
+  const verifies = !/^\s*ssl-server-verify\s+none/m.test(text);
+  const lines = text.split("\n");
+  if (lines.at(-1) !== "")
+    alerts.push(`parsing [${file}:${lines.length}]: Missing LF on last line, file might have been truncated at position ${lines.at(-1)!.length + 1}.`);
+  for (const [index, line] of lines.entries()) {
     const [keyword = "", ...words] = line.replace(/#.*/, "").trim().split(/\s+/);
     try {
       if (SECTIONS.test(keyword)) {
-        section = { ...(keyword === "defaults" ? plain : defaults), kind: keyword, name: words[0] ?? "", binds: [], servers: [] };
+        section = { ...(keyword === "defaults" ? plain : defaults), kind: keyword, name: words[0] ?? "", binds: [], servers: [], uses: [] };
         if (keyword === "defaults") defaults = section;
-        if (/end$|listen/.test(keyword)) proxies.push(section);
+        if (!/end$|listen/.test(keyword)) continue;
+        const { name } = section;
+        // a frontend and a backend may share one
+        const twin = proxies.find((one) => one.name === name && (one.kind === keyword || one.kind === "listen" || keyword === "listen"));
+        proxies.push(section);
+        if (name === "") throw new LineError(`'${keyword}' expects an <id> argument`);
+        if (twin !== undefined) throw new LineError(`${keyword} '${name}' has the same name as ${twin.kind} '${name}'.`);
       } else if (keyword !== "" && section === undefined) throw new LineError(`unknown keyword '${keyword}' out of section.`);
-      else if (keyword !== "" && (section!.kind === "defaults" || proxies.includes(section!))) take(section!, keyword, words);
+      else if (keyword !== "" && section!.kind === "global" && !IN_GLOBAL.test(keyword))
+        throw new LineError(`unknown keyword '${keyword}' in 'global' section`);
+      else if (keyword !== "" && (section!.kind === "defaults" || proxies.includes(section!))) take(section!, keyword, words, verifies);
     } catch (error) {
       if (!(error instanceof LineError)) throw error;
       alerts.push(`parsing [${file}:${index + 1}] : ${error.message}`);
     }
   }
+  for (const { name, uses } of proxies)
+    for (const [used] of uses)
+      if (!used!.includes("%") && !proxies.some((one) => one.kind !== "frontend" && one.name === used))
+        alerts.push(`Proxy '${name}': unable to find required use_backend: '${used!}'.`);
   for (const { name, backend, mode } of proxies.filter((one) => one.backend !== undefined)) {
     const found = proxies.find((one) => one.kind !== "frontend" && one.name === backend);
     if (found === undefined) alerts.push(`Proxy '${name}': unable to find required default_backend: '${backend!}'.`);

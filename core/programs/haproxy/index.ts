@@ -4,7 +4,7 @@ import { createServer, type Server, type Socket } from "node:net";
 import { existsSync, readFileSync } from "../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../program.ts";
 import { Backend, dial } from "./backend.ts";
-import { type Proxy, readConfiguration } from "./configuration.ts";
+import { backendOf, type Proxy, readConfiguration } from "./configuration.ts";
 
 const TLS_HANDSHAKE = 0x16;
 const answer = (status: string, text: string): string => `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n${text}`;
@@ -25,6 +25,8 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
   if (!existsSync(io.path(file))) return fail(`Cannot open configuration file/directory ${file} : No such file or directory`);
   const { proxies, alerts } = readConfiguration(readFileSync(io.path(file), "utf8"), file);
   if (alerts.length > 0) return fail(...alerts.map((one) => `config : ${one}`), "config : Fatal errors found in configuration.");
+  for (const proxy of proxies.filter(({ uses }) => uses.some(({ length }) => length > 1)))
+    tell("WARNING", `lab: conditions are not judged here: every connection of '${proxy.name}' goes to '${backendOf(proxy)}'`);
   if (io.argv.includes("-c")) {
     io.stdout.write("Configuration file is valid\n");
     return 0;
@@ -43,7 +45,10 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
     for (const proxy of proxies) {
       for (const { host, port } of proxy.binds) {
         const listener = createServer(
-          (client) => void serve(kept(client), proxy, backends, (place) => kept(dial(io.addressBook, place))).catch(() => client.destroy()),
+          (client) =>
+            void serve(kept(client), proxy, backends, (server) => kept(dial(io.addressBook, { host: server.host, port: server.port || port }))).catch(() =>
+              client.destroy(),
+            ),
         );
         listeners.push(listener);
         try {
@@ -71,7 +76,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
 }
 
 async function serve(client: Socket, proxy: Proxy, backends: readonly Backend[], open: (place: { host: string; port: number }) => Socket): Promise<unknown> {
-  const backend = backends.find((one) => one.proxy.name === (proxy.backend ?? proxy.name));
+  const backend = backends.find((one) => one.proxy.name === backendOf(proxy));
   // Debian's defaults say http, and who forgets `mode tcp` has TLS read as that
   if (proxy.mode === "http" || backend?.proxy.mode === "http") {
     const [first] = (await once(client, "data")) as [Buffer];
