@@ -2,15 +2,18 @@
  * Calendar events: systemd's OnCalendar= (systemd.time(7)) and what cron shares with it, the walk to the next moment that
  * fits. Hosts of a lab live in UTC.
  */
+import { isZone, momentsOf, zoneOffset } from "./zones.ts";
 
 export interface CalendarTimes {
   readonly years: ReadonlySet<number> | undefined;
   readonly months: ReadonlySet<number> | undefined;
-  /** day of the month 1-31 and day of the week 0-6 from Sunday on */
-  fitsDay(day: number, weekday: number): boolean;
+  /** day of the month 1-31, day of the week 0-6 from Sunday on, and the days that the month has left with this one */
+  fitsDay(day: number, weekday: number, left: number): boolean;
   readonly hours: ReadonlySet<number> | undefined;
   readonly minutes: ReadonlySet<number> | undefined;
   readonly seconds: ReadonlySet<number> | undefined;
+  /** absent: UTC */
+  readonly zone?: string;
 }
 
 export class CalendarError extends Error {
@@ -21,19 +24,20 @@ export class CalendarError extends Error {
   }
 }
 
-const SHORT: Readonly<Record<string, string>> = {
-  minutely: "*-*-* *:*:00",
-  hourly: "*-*-* *:00:00",
-  daily: "*-*-* 00:00:00",
-  monthly: "*-*-01 00:00:00",
-  weekly: "Mon *-*-* 00:00:00",
-  yearly: "*-01-01 00:00:00",
-  annually: "*-01-01 00:00:00",
-  quarterly: "*-01,04,07,10-01 00:00:00",
-  semiannually: "*-01,07-01 00:00:00",
-};
+const SHORT = new Map(
+  Object.entries({
+    minutely: "*-*-* *:*:00",
+    hourly: "*-*-* *:00:00",
+    daily: "*-*-* 00:00:00",
+    monthly: "*-*-01 00:00:00",
+    weekly: "Mon *-*-* 00:00:00",
+    yearly: "*-01-01 00:00:00",
+    annually: "*-01-01 00:00:00",
+    quarterly: "*-01,04,07,10-01 00:00:00",
+    semiannually: "*-01,07-01 00:00:00",
+  }),
+);
 
-export const WEEKDAYS = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"] as const;
 const LAST_YEAR = 2200;
 
 export interface CalendarEvent extends CalendarTimes {
@@ -41,84 +45,115 @@ export interface CalendarEvent extends CalendarTimes {
   readonly normal: string;
 }
 
+/** One of the six numbers of a date and a time. */
+interface Field {
+  /** undefined: all */
+  readonly values: ReadonlySet<number> | undefined;
+  readonly normal: string;
+}
+
 /** @throws CalendarError */
 export function parseCalendar(text: string): CalendarEvent {
   const given = text.trim();
-  const words = (SHORT[given.toLowerCase()] ?? given).split(/\s+/).filter((word) => word !== "");
-  const wrong = new CalendarError(`Failed to parse calendar specification '${given}': Invalid argument`);
-  if (words.length === 0) throw wrong;
-  if (words.at(-1) === "UTC" || words.at(-1) === "Etc/UTC") words.pop();
-  let weekdays: ReadonlySet<number> | undefined;
-  let dayWord = "";
-  if (/^[a-z]{3}/i.test(words[0]!)) {
-    dayWord = words.shift()!;
-    weekdays = weekdaysOf(dayWord.replace(/,$/, ""));
-    if (weekdays === undefined) throw wrong;
-  }
-  const date = words[0] !== undefined && /^[\d*,./]+-/.test(words[0]) ? words.shift()! : "*-*-*";
-  const time = words.shift() ?? "00:00:00";
-  if (words.length > 0) throw wrong;
-  const dates = date.split("-");
-  const times = time.split(":");
-  if (dates.length === 2) dates.unshift("*");
-  if (times.length === 2) times.push("00");
-  if (dates.length !== 3 || times.length !== 3) throw wrong;
-  const [years, months, days] = [numbers(dates[0]!, 1970, LAST_YEAR), numbers(dates[1]!, 1, 12), numbers(dates[2]!, 1, 31)];
-  const [hours, minutes, seconds] = [numbers(times[0]!, 0, 23), numbers(times[1]!, 0, 59), numbers(times[2]!, 0, 59)];
-  if ([years, months, days, hours, minutes, seconds].includes(null)) throw wrong;
+  const event = eventOf(given.split(/\s+/));
+  if (event === undefined) throw new CalendarError(`Failed to parse calendar specification '${given}': Invalid argument`);
+  return event;
+}
+
+function eventOf(given: readonly string[]): CalendarEvent | undefined {
+  const zone = given.length > 1 && isZone(given.at(-1)!) ? given.at(-1) : undefined;
+  const rest = given.slice(0, zone === undefined ? undefined : -1).join(" ");
+  const [, dayWord, date = "*-*-*", time = "00:00"] = /^(?:([a-z]\S*?),?(?: |$))?(?:([^ :]+[-~][^ :]+)(?: |$))?(\S+:\S+)?$/i.exec(
+    SHORT.get(rest.toLowerCase()) ?? rest,
+  ) ?? [undefined, undefined, ""];
+  const [, year = "*", month = "", mark, day = ""] = /^(?:([^-~]+)-)?([^-~]+)([-~])([^-~]+)$/.exec(date) ?? [];
+  const [hour = "", minute = "", second = "00", more] = time.split(":");
+  const weekdays = dayWord === undefined ? undefined : weekdaysOf(dayWord);
+  const fromEnd = mark === "~";
+  const fields = [
+    fieldOf(
+      year.replace(/^\d\d$/, (two) => `${Number(two) < 70 ? 20 : 19}${two}`),
+      1970,
+      LAST_YEAR,
+    ),
+    fieldOf(month, 1, 12),
+    fieldOf(day, 1, fromEnd ? 28 : 31, fromEnd),
+    fieldOf(hour, 0, 23),
+    fieldOf(minute, 0, 59),
+    fieldOf(second, 0, 59),
+  ];
+  if (rest === "" || more !== undefined || weekdays?.size === 0 || fields.includes(undefined)) return undefined;
+  const [years, months, days, hours, minutes, seconds] = fields.map((field) => field!.values);
+  const [y, m, d, ...clock] = fields.map((field) => field!.normal);
   return {
-    years: years ?? undefined,
-    months: months ?? undefined,
-    fitsDay: (day, weekday) => (days === undefined || days!.has(day)) && (weekdays === undefined || weekdays.has(weekday)),
-    hours: hours ?? undefined,
-    minutes: minutes ?? undefined,
-    seconds: seconds ?? undefined,
-    normal: [dayWord === "" ? [] : [namesOf(weekdays!)], dates.map(padded).join("-"), times.map(padded).join(":")].flat().join(" "),
+    years,
+    months,
+    fitsDay: (number, weekday, left) => (days?.has(fromEnd ? left : number) ?? true) && (weekdays?.has(weekday) ?? true),
+    hours,
+    minutes,
+    seconds,
+    ...(zone !== undefined && { zone }),
+    normal: [weekdays && namesOf(weekdays), `${y!}-${m!}${mark!}${d!}`, clock.join(":"), zone].filter(Boolean).join(" "),
   };
 }
 
-function padded(part: string): string {
-  return part.replace(/\d+/g, (digits) => digits.padStart(2, "0"));
-}
+/** systemd's week begins on Monday. */
+const DAY_NAMES = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
 
+/** Three or more in a row are written as a range. */
 function namesOf(days: ReadonlySet<number>): string {
-  return [1, 2, 3, 4, 5, 6, 0]
-    .filter((day) => days.has(day))
-    .map((day) => WEEKDAYS[day]!.replace(/^./, (letter) => letter.toUpperCase()))
-    .join(",");
+  const week = DAY_NAMES.map((name, at) => (days.has((at + 1) % 7) ? name.slice(0, 3) : ""));
+  const runs = week.join(" ").trim().split(/ {2,}/);
+  return days.size === 7 ? "" : runs.map((run) => run.replace(/ .* /, "..").replace(" ", ",")).join(",");
 }
 
-function weekdaysOf(text: string): ReadonlySet<number> | undefined {
+/** @returns none where they cannot be read */
+function weekdaysOf(text: string): ReadonlySet<number> {
   const found = new Set<number>();
   for (const part of text.toLowerCase().split(",")) {
-    const [from, to = from] = part.split(/\.\.|-/).map((name) => WEEKDAYS.findIndex((day) => name.startsWith(day)));
-    if (from === undefined || from < 0 || to === undefined || to < 0) return undefined;
-    for (let day = from; ; day = (day + 1) % 7) {
-      found.add(day);
-      if (day === to) break;
-    }
+    const [from = -1, to = from] = part
+      .split(/\.\.|-/)
+      .map((word) => DAY_NAMES.findIndex((name) => [name, name.slice(0, 3)].some((one) => one.toLowerCase() === word)));
+    if (from < 0 || to < from) return new Set();
+    for (let day = from; day <= to; day++) found.add((day + 1) % 7);
   }
   return found;
 }
 
-/** `*`, `5`, `1,3`, `1..5`, `0/15`, every fifteenth, `8..18/2`. undefined: all; null: cannot be read. */
-function numbers(text: string, low: number, high: number): ReadonlySet<number> | undefined | null {
-  if (text === "*") return undefined;
-  const found = new Set<number>();
+/**
+ * `*`, `5`, `1,3`, `1..5`, `0/15`, `8..18/2`; but no step behind a star, as cron has it.
+ * @param downwards days are counted from the month's end, and a step leads towards it
+ */
+function fieldOf(text: string, low: number, high: number, downwards = false): Field | undefined {
+  if (text === "*") return { values: undefined, normal: text };
+  const values = new Set<number>();
+  const parts = new Set<string>();
   for (const part of text.split(",")) {
-    const match = /^(\*|\d+(?:\.0+)?)(?:\.\.(\d+))?(?:\/(\d+))?$/.exec(part);
-    if (match === null) return null;
-    const from = match[1] === "*" ? low : Math.floor(Number(match[1]));
-    const step = match[3] === undefined ? 1 : Number(match[3]);
-    const to = match[2] === undefined ? (match[3] === undefined && match[1] !== "*" ? from : high) : Number(match[2]);
-    if (from < low || from > high || to > high || to < from || step < 1) return null;
-    for (let value = from; value <= to; value += step) found.add(value);
+    const [, first, last, every] = /^(\d+)(?:\.0+)?(?:\.\.(\d+))?(?:\/(\d+))?$/.exec(part) ?? [];
+    const [from, step] = [Number(first), Number(every ?? 1)];
+    const isOpen = every !== undefined && last === undefined;
+    const to = isOpen ? (downwards ? low : high) : Number(last ?? first);
+    if (!(from >= low && from <= high && to <= high && step >= 1 && (isOpen ? Math.abs(to - from) >= step : to >= from))) return undefined;
+    for (let gone = 0; gone <= Math.abs(to - from); gone += step) values.add(from + Math.sign(to - from) * gone);
+    const padded = (value: number): string => String(value).padStart(2, "0");
+    parts.add(`${padded(from)}${last === undefined ? "" : `..${padded(to)}`}${every === undefined ? "" : `/${step}`}`);
   }
-  return found;
+  return { values, normal: [...parts].sort().join(",") };
 }
 
 /** The first second after `after` (wall ms) that fits; undefined when none comes. */
 export function nextTime(times: CalendarTimes, after: number): number | undefined {
+  const { zone } = times;
+  if (zone === undefined) return nextShown(times, after);
+  for (let shown = nextShown(times, after + zoneOffset(zone, after)); shown !== undefined; shown = nextShown(times, shown)) {
+    const at = momentsOf(shown, zone).find((moment) => moment > after);
+    if (at !== undefined) return at;
+  }
+  return undefined;
+}
+
+/** The same on the face of a clock, which is read as UTC. */
+function nextShown(times: CalendarTimes, after: number): number | undefined {
   const fits = (set: ReadonlySet<number> | undefined, value: number): boolean => set === undefined || set.has(value);
   let at = new Date(Math.floor(after / 1000) * 1000 + 1000);
   for (;;) {
@@ -126,7 +161,7 @@ export function nextTime(times: CalendarTimes, after: number): number | undefine
     if (year > LAST_YEAR) return undefined;
     if (!fits(times.years, year)) at = new Date(Date.UTC(year + 1, 0, 1));
     else if (!fits(times.months, month + 1)) at = new Date(Date.UTC(year, month + 1, 1));
-    else if (!times.fitsDay(day, at.getUTCDay())) at = new Date(Date.UTC(year, month, day + 1));
+    else if (!times.fitsDay(day, at.getUTCDay(), new Date(Date.UTC(year, month + 1, 0)).getUTCDate() - day + 1)) at = new Date(Date.UTC(year, month, day + 1));
     else if (!fits(times.hours, hour)) at = new Date(Date.UTC(year, month, day, hour + 1));
     else if (!fits(times.minutes, minute)) at = new Date(Date.UTC(year, month, day, hour, minute + 1));
     else if (!fits(times.seconds, at.getUTCSeconds())) at = new Date(at.getTime() + 1000);

@@ -1,5 +1,7 @@
 /** Crontabs (crontab(5)): lines of five time fields or @daily and its like, environment settings, and commands. */
-import { type CalendarTimes, WEEKDAYS } from "./calendar.ts";
+import type { CalendarTimes } from "./calendar.ts";
+
+const WEEKDAYS = ["sun", "mon", "tue", "wed", "thu", "fri", "sat"] as const;
 
 export interface CronJob {
   readonly times: CalendarTimes;

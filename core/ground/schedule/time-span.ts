@@ -12,13 +12,15 @@ const SCALES: readonly (readonly [RegExp, number])[] = [
   [/^(y|year|years)$/, 31_557_600_000],
 ];
 
+const PART = /(\d*\.\d+|\d+)\s*([a-zA-Zµ]*)\s*/g;
+
 /** Milliseconds; Infinity for "infinity"; undefined when it is no span. */
 export function parseSpan(text: string): number | undefined {
   const whole = text.trim();
   if (whole === "infinity") return Number.POSITIVE_INFINITY;
-  if (!/^(\d+(\.\d+)?\s*[a-zA-Zµ]*\s*)+$/.test(whole)) return undefined;
+  if (whole === "" || whole.replace(PART, "") !== "") return undefined;
   let sum = 0;
-  for (const [, value = "", unit = ""] of whole.matchAll(/(\d+(?:\.\d+)?)\s*([a-zA-Zµ]*)/g)) {
+  for (const [, value = "", unit = ""] of whole.matchAll(PART)) {
     const scale = SCALES.find(([pattern]) => pattern.test(unit))?.[1];
     if (scale === undefined) return undefined;
     sum += Number(value) * scale;

@@ -12,26 +12,8 @@ const AT = "batch.kubernetes.io/cronjob-scheduled-timestamp";
 /** Missed times are looked for ever further back, so that a long pause costs no more than a short one. */
 const LOOK_BACK_MS = [1 / 24, 1, 32, 366, 5000].map((days) => days * 86_400_000);
 
-/** How far a zone's clocks are ahead of UTC at a moment, ms. */
-function zoneOffset(zone: string, now: number): number {
-  if (zone === "") return 0;
-  const parts = new Intl.DateTimeFormat("en-US", {
-    timeZone: zone,
-    hourCycle: "h23",
-    year: "numeric",
-    month: "numeric",
-    day: "numeric",
-    hour: "numeric",
-    minute: "numeric",
-    second: "numeric",
-  }).formatToParts(now);
-  const part = (type: string): number => Number(parts.find((one) => one.type === type)!.value);
-  return Date.UTC(part("year"), part("month") - 1, part("day"), part("hour"), part("minute"), part("second")) - Math.floor(now / 1000) * 1000;
-}
-
 function after(times: CalendarTimes, zone: string, now: number): number {
-  const local = nextTime(times, now + zoneOffset(zone, now));
-  return local === undefined ? Infinity : local - zoneOffset(zone, local - zoneOffset(zone, now));
+  return nextTime(zone === "" ? times : { ...times, zone }, now) ?? Infinity;
 }
 
 /** The newest time that is due and has no job yet, and the next one after now; wall ms. Pure. */
