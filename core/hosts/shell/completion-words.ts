@@ -19,6 +19,11 @@ export const COMMAND_WORDS: Readonly<Record<string, readonly string[]>> = {
   "etcdctl user": words("add delete get grant-role list passwd revoke-role"),
   etcdutl: words("defrag hashkv migrate snapshot version"),
   "etcdutl snapshot": words("restore status"),
+  bbolt: words("buckets check compact get info inspect keys page pages stats surgery"),
+  "bbolt surgery": words("clear-page copy-page freelist revert-meta-page"),
+  "bbolt surgery freelist": words("abandon rebuild"),
+  "etcd-dump-db": words("hash iterate-bucket list-bucket scan-keys"),
+  auger: words("analyze checksum decode encode extract"),
   systemctl: words(
     "cat daemon-reload disable enable is-active is-enabled is-failed kill list-unit-files list-units reset-failed restart show start status stop",
   ),

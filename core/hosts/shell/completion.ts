@@ -60,6 +60,10 @@ export class Completer {
       case "etcdctl":
       case "etcdutl":
         return this.etcdctl(name, positional, typed);
+      case "auger":
+      case "bbolt":
+      case "etcd-dump-db":
+        return COMMAND_WORDS[[name, ...positional].join(" ")]?.map((word) => `${word} `);
       default:
         return undefined;
     }

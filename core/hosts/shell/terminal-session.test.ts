@@ -147,6 +147,7 @@ describe("a terminal", () => {
       ["etcdctl endp\t", "etcdctl endpoint "],
       ["etcdctl get k\t", "etcdctl get key1 "],
       ["ssh m3\t", "ssh m3 "],
+      ["bbolt sur\trev\t", "bbolt surgery revert-meta-page "],
       ["systemctl restart kube\t", "systemctl restart kube-apiserver "],
       ["ls /var/li\t", "ls /var/lib/"],
       ["echo a; upti\t", "echo a; uptime "],
