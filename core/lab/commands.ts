@@ -51,9 +51,9 @@ const handlers: Handlers = {
   "member.resume": (lab, { host }) => done(lab.faults.resume(host)),
   "member.stop": async (lab, { host }) => done(await lab.machine(host).stopMember()),
   // a member without a quorum takes long to be ready; the window sees by itself when it is
-  "member.start": (lab, { host }) => begun(lab, host, "etcd was not started", lab.machine(host).startMember()),
-  "member.restart": (lab, { host }) => begun(lab, host, "etcd was not restarted", lab.machine(host).restartMember()),
-  "part.turn": (lab, { host, part, on }) => begun(lab, host, `${part} was not ${on ? "started" : "stopped"}`, lab.machine(host).turnPart(part, on)),
+  "member.start": (lab, { host }) => begun(lab, host, "the start of etcd has failed", lab.machine(host).startMember()),
+  "member.restart": (lab, { host }) => begun(lab, host, "the restart of etcd has failed", lab.machine(host).restartMember()),
+  "part.turn": (lab, { host, part, on }) => begun(lab, host, `the ${on ? "start" : "stop"} of ${part} has failed`, lab.machine(host).turnPart(part, on)),
   "fault.part": (lab, { host, part }) => lab.faults.misconfigure(host, part),
   "fault.link": (lab, { from, to, kind, amount }) => lab.faults.link(from, to, kind, amount),
   "fault.disk": (lab, { host, kind, amount }) => lab.faults.disk(host, kind, amount),

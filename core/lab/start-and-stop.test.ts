@@ -54,7 +54,7 @@ it("a unit that fails after the window's answer is told in the timeline", async 
     printf '[Service]\\nRestart=no\\nExecStartPre=/bin/sh -c "until test -e /tmp/now; do sleep 0.05; done; false"\\n' > late.conf; systemctl daemon-reload`);
   await lab.execute("member.restart", { host: "m1" });
   await type("touch /tmp/now");
-  await expect.poll(failures, PATIENT).toContainEqual(expect.stringMatching(/^etcd was not restarted: Job for etcd.service failed/));
+  await expect.poll(failures, PATIENT).toContainEqual(expect.stringMatching(/^the restart of etcd has failed: Job for etcd.service failed/));
 });
 
 it("so is a pod that the kubelet never starts", async () => {
@@ -63,7 +63,7 @@ it("so is a pod that the kubelet never starts", async () => {
   await type("sed -i 's/^kind: Pod/kind: Podd/' /etc/kubernetes/etcd.yaml");
   await lab.execute("member.start", { host: "m1" });
   skipMinute();
-  await expect.poll(failures, PATIENT).toContain("etcd was not started: after 45 s the kubelet has not started etcd: see journalctl -u kubelet");
+  await expect.poll(failures, PATIENT).toContain("the start of etcd has failed: after 45 s the kubelet has not started etcd: see journalctl -u kubelet");
 });
 
 it("a pod that outlasts its restart is told of, and has its manifest back", async () => {
@@ -72,7 +72,7 @@ it("a pod that outlasts its restart is told of, and has its manifest back", asyn
   await lab.execute("member.restart", { host: "m1" });
   expect(existsSync(host.files.real(MANIFEST))).toBe(false);
   skipMinute();
-  await expect.poll(failures, PATIENT).toContainEqual(expect.stringMatching(/^etcd was not restarted: after 45 s etcd still runs/));
+  await expect.poll(failures, PATIENT).toContainEqual(expect.stringMatching(/^the restart of etcd has failed: after 45 s etcd still runs/));
   etcd.end(0, null);
   await expect.poll(() => host.view(), PATIENT).toMatchObject({ process: "running", pid: expect.toSatisfy((pid) => pid !== etcd.pid) as unknown });
 });
