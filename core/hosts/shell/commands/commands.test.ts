@@ -97,6 +97,17 @@ describe("rsync", () => {
     expect(ran.err).toMatch(/link_stat "\/root\/none" failed[^]*cannot both be remote[^]*resolve hostname m9/);
   });
 
+  it.each(["scp", "rsync"])("as %s, has the other host fill in the stars of a source", async (program) => {
+    const ran = await runLines(
+      world,
+      `ssh m2 'mkdir -p pki/etcd; cd pki; touch ca.crt ca.key sa.pub .ca.old etcd/ca.crt etcd/peer.crt'; mkdir by-${program}; cd by-${program}`,
+      `mkdir a b c; ${program} root@m2:/root/pki/{ca.*,sa.*} a; ${program} 'm2:pki/*/p*.crt' b/; ${program} -r 'm2:~/pk?/*' c; find . -type f | sort | xargs`,
+      `${program} 'm2:pki/*.pem' 'm2:none/*' 'm2:pki/ca.crt/*' a || echo none`,
+    );
+    expect(ran.out).toBe("./a/ca.crt ./a/ca.key ./a/sa.pub ./b/peer.crt ./c/ca.crt ./c/ca.key ./c/etcd/ca.crt ./c/etcd/peer.crt ./c/sa.pub\nnone\n");
+    expect(ran.err).toMatch(/pki\/\*\.pem.*No such file or directory/);
+  });
+
   it("replaces links that stand where a file or a folder is to be, and leaves what they lead to", async () => {
     const ran = await runLines(
       world,

@@ -2,11 +2,13 @@
 import { hostCalled } from "../host-called.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import { settingLines } from "../setting-lines.ts";
-import { matches } from "../../../programs/text/patterns.ts";
+import { isPattern, matches, namePattern } from "../../../programs/text/patterns.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
 import type { ShellControl } from "./command.ts";
-import { statSync } from "../../../ground/platform/rights/fs.ts";
+import { shownName } from "../../../ground/platform/node/file-names.ts";
+import { unlessInTheWay } from "../../../ground/platform/node/in-the-way.ts";
+import { existsSync, readdirSync, statSync } from "../../../ground/platform/rights/fs.ts";
 
 export interface Place {
   readonly host: ShellHost;
@@ -45,4 +47,21 @@ export function locate(word: string, io: ProgramIo, shell: ShellControl): Place 
   if (host.off === true) return `ssh: ${noRoute(host)}`;
   const path = match[2] === "" ? "." : match[2]!.replace(/^~(?=\/|$)/, "/root");
   return { host, path, real: host.files.real(path, "/root"), remote: true };
+}
+
+/** The other host fills in the stars of a source, which the shell here has left as they are. One that fits nothing stays as it is. */
+export function filledIn(source: Place): Place[] {
+  const { host, path, remote } = source;
+  if (!remote || !isPattern(path) || existsSync(source.real)) return [source];
+  const realOf = (name: string): string => host.files.real(name || ".", "/root");
+  const fitting = (folder: string, pattern: string): string[] =>
+    (unlessInTheWay(() => (isFolder(realOf(folder)) ? readdirSync(realOf(folder)) : [])) ?? [])
+      .map(shownName)
+      .filter((name) => namePattern(pattern).test(name) && (pattern.startsWith(".") || !name.startsWith(".")))
+      .sort();
+  const paths = path
+    .split(/(\/)/)
+    .reduce((found, part) => found.flatMap((folder) => (isPattern(part) ? fitting(folder, part) : [part]).map((name) => folder + name)), [""]);
+  const places = paths.flatMap((one) => unlessInTheWay(() => (existsSync(realOf(one)) ? [{ ...source, path: one, real: realOf(one) }] : [])) ?? []);
+  return places.length === 0 ? [source] : places;
 }

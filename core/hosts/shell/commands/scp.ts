@@ -2,7 +2,7 @@
 import { dirname } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand } from "./command.ts";
-import { isFolder, locate, type Place } from "./remote-place.ts";
+import { filledIn, isFolder, locate, type Place } from "./remote-place.ts";
 import { cpSync, existsSync, mkdirSync } from "../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
@@ -24,7 +24,7 @@ const scp: ShellCommand = (io, shell) => {
     places.push(place);
   }
   const target = places.pop()!;
-  const sources = places;
+  const sources = places.flatMap(filledIn);
   if (sources.length > 1 && !isFolder(target.real)) {
     io.stderr.write(`scp: ${target.path}: Not a directory\n`);
     return Promise.resolve(1);

@@ -4,7 +4,7 @@ import { existsSync, lstatSync, mkdirSync, readFileSync } from "../../../../grou
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { Accounts } from "../../accounts.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { isFolder, locate, type Place } from "../remote-place.ts";
+import { filledIn, isFolder, locate, type Place } from "../remote-place.ts";
 import { Filters } from "./filters.ts";
 import { Options, RsyncError } from "./options.ts";
 import { type Destination, Receiver } from "./receiver.ts";
@@ -86,7 +86,7 @@ async function copy(options: Options, io: ProgramIo, shell: ShellControl): Promi
   const report = new Report(options, io, target.remote ? "<" : ">");
   const sender = new Sender(options, filters, report);
   if (options.keeps("recursive")) report.verbose(`${isPulled ? "receiving" : "sending"} incremental file list`);
-  await send(sender, sources, options, io);
+  await send(sender, sources.flatMap(filledIn), options, io);
 
   const { top, entries } = sender;
   const [first] = entries.values();
