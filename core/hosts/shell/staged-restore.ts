@@ -85,7 +85,10 @@ export function startsEtcd(words: readonly string[]): boolean {
 
 /** The start of a restored cluster: data folders change places while no member runs, then all start together. */
 export class StagedStart {
-  private constructor(private readonly others: Promise<boolean>) {}
+  private constructor(private readonly others: Promise<boolean>) {
+    // `finish` throws it; until then it would count as unhandled, and end the lab
+    others.catch(() => undefined);
+  }
 
   /** Undefined when nothing is staged, or a member cannot be stopped: then the restore waits for the next start. */
   static async begin(shell: ShellControl): Promise<StagedStart | undefined> {
