@@ -1,6 +1,6 @@
 /**
  * etcd-dump-logs: the entries of a member's write-ahead log, as etcd 3.6's tool of that name prints them (tools/etcd-dump-logs), with the
- * -end-index of 3.7's, which itself crashes on them. Only reads, and takes no lock: the member may run.
+ * -start-index and -end-index of 3.7's. Only reads, and takes no lock: the member may run.
  */
 import { posix } from "node:path";
 import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
