@@ -31,8 +31,8 @@ const OF_TODAY = [
 function cells(outcome: ProgramOutcome): ProgramOutcome {
   const rows = Buffer.from(outcome.stdout, "latin1").toString().replaceAll("│", "|").split("\n");
   const stdout = rows.filter((row) => !/^(?:[┌├└]─|\+-)/.test(row)).join("\n");
-  // how full a database's pages are depends on when it was committed, and the length of the log on which leases have run out by now
-  return masked({ ...outcome, stdout: stdout.replace(/(?<="(?:leader|dbSize\w*|raft\w*Index)" ?: ?)\d+|\d+ kB|\d+%/gi, "N") });
+  // how full a database's pages are depends on when it was committed
+  return masked({ ...outcome, stdout: stdout.replace(/(?<="(?:leader|dbSize\w*)" ?: ?)\d+|\d+ kB|\d+%/gi, "N") });
 }
 
 /** Titles, commands, and flags with their types and defaults: the words about them are ours. */
@@ -59,12 +59,16 @@ describe.skipIf(!isBuilt(release))(`the tools beside those of etcd ${release.ver
   });
   afterAll(() => Promise.all(clusters.map((cluster) => cluster.end())));
 
-  it.each(Object.entries({ ...ALIKE, "what came after 3.4": OF_TODAY }))("each with a member of its own kind: %s", async (_title, lines) => {
+  it.each(Object.entries({ ...ALIKE, "what came after 3.4": OF_TODAY }))("each with a member of its own kind: %s", async (title, lines) => {
     const [realUrl, ourUrl] = clusters.map(({ endpoints }) => endpoints[0]!);
     for (const line of lines) {
       const [mine, judge] = await Promise.all([ours(ourUrl!, line, release.version), theirs(realUrl!, line, release.etcdctl)]);
       expect.soft({ line, ...cells(mine) }).toEqual({ line, ...cells(judge) });
     }
+    // two of the five last a second, and each ends with an entry: the logs are equally long only afterwards
+    if (title === "leases")
+      for (const url of [realUrl!, ourUrl!])
+        await expect.poll(async () => (await ours(url, "lease list")).stdout, { timeout: 20_000 }).toMatch(/^found 3 leases/);
   });
 
   it.each([
