@@ -46,7 +46,7 @@ const THREADS = ["core/etcd/server/password-thread.mjs", "core/programs/jq/jq-th
 const JQ = "jq.wasm";
 
 const PROGRAMS = {
-  etcd: { ownAuthorities: true, server: true },
+  etcd: { ownAuthorities: true, server: true, frugal: true },
   etcdctl: { tool: true, signals: true, ownAuthorities: true },
   etcdutl: { tool: true, signals: true },
   "kube-apiserver": { server: true },

@@ -15,11 +15,18 @@ export const CACHE_HEAD_BYTES = 16;
  * that file at each start, which is 40 ms of the 100 that etcdctl takes; authorities are those of the system's file here, as with etcd.
  */
 const firstLines = (nodeFlags, setting) => `#!/bin/sh
-":" //; unset NODE_EXTRA_CA_CERTS; ${setting}exec node ${nodeFlags}"$0" "$@"
+":" //; unset NODE_EXTRA_CA_CERTS; ${setting}exec ${["node", ...nodeFlags].join(" ")} "$0" "$@"
 `;
 
 /** As a lab starts its servers (core/hosts/member/member-process.ts has the reason). */
 const ONE_ARENA = "export MALLOC_ARENA_MAX=1; ";
+
+/**
+ * V8's own choices suit one program on a machine. They let a heap grow to four times what lives in it, and with it the buffers that its garbage
+ * holds; and four threads compile at once, while the one that answers waits for a core. Each start takes 20 ms more for these flags: node's own
+ * modules were compiled under others.
+ */
+const ONE_OF_MANY = ["--heap-growing-percent=20", "--max-semi-space-size=8", "--v8-pool-size=1"];
 
 /**
  * @param {string} name of the script in ../lib, without .js
@@ -29,12 +36,15 @@ const ONE_ARENA = "export MALLOC_ARENA_MAX=1; ";
  *   finds those that came while it was loaded in globalThis[Symbol.for("quorum-lab.signals")]
  * @param {boolean} [options.ownAuthorities] it names the authorities of every TLS connection itself (core/ground/tls/authorities.ts): node's are not loaded
  * @param {boolean} [options.server] it runs for long, and starts no other program
+ * @param {boolean} [options.frugal] many of it run side by side
  * @param {string} [options.calls] the script runs nothing by itself: this export of it is the program
  * @param {boolean} [options.keeps] makes the caches: at the end, and whenever SIGUSR2 comes
  * @param {readonly string[]} [options.exports] it is no program but a module with these names, which stand in its text so that `import` finds them
  */
-export function launcherText(name, { parts = [], signals = false, ownAuthorities = false, server = false, calls, keeps = false, exports = [] } = {}) {
-  return `${exports.length > 0 ? "" : firstLines(ownAuthorities ? "--use-openssl-ca " : "", server ? ONE_ARENA : "")}"use strict";
+export function launcherText(name, options = {}) {
+  const { parts = [], signals = false, ownAuthorities = false, server = false, frugal = false, calls, keeps = false, exports = [] } = options;
+  const nodeFlags = [...(ownAuthorities ? ["--use-openssl-ca"] : []), ...(frugal ? ONE_OF_MANY : [])];
+  return `${exports.length > 0 ? "" : firstLines(nodeFlags, server ? ONE_ARENA : "")}"use strict";
 ${signals ? NOTING : ""}const { readFileSync, statSync } = require("node:fs");
 const { dirname, join } = require("node:path");
 const { Script } = require("node:vm");

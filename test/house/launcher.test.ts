@@ -6,10 +6,11 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { crc32 } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { nodeFlagsOf } from "../../core/hosts/member/node-flags.ts";
 
 interface Launchers {
   readonly CACHE_HEAD_BYTES: number;
-  launcherText(name: string, options?: { server?: boolean; parts?: readonly string[]; signals?: boolean; keeps?: boolean }): string;
+  launcherText(name: string, options?: { server?: boolean; frugal?: boolean; parts?: readonly string[]; signals?: boolean; keeps?: boolean }): string;
 }
 interface Bundles {
   bundleScript(
@@ -44,7 +45,7 @@ function run(program = join(folder, "bin", "p"), options: { args?: string[]; nod
 }
 
 /** Writes the program, and a cache of it. */
-function make(source: string, options: { server?: boolean; parts?: readonly string[] } = {}): void {
+function make(source: string, options: { server?: boolean; frugal?: boolean; parts?: readonly string[] } = {}): void {
   write("lib/p.js", source);
   write("bin/p", launcherText("p", { ...options, keeps: true }));
   run();
@@ -157,7 +158,7 @@ describe.skipIf(!built.every((name) => existsSync(join(lib, `${name}.cache`))))(
     rmSync(join(folder, "lib"), { recursive: true });
     symlinkSync(lib, join(folder, "lib"));
     write("bin/p", told);
-    expect(run(undefined, { args: ["--version"] })).toContain("rejected: false\n");
+    expect(run(undefined, { args: ["--version"], nodeArgs: [...nodeFlagsOf(join(folder, "bin", "p"))!] })).toContain("rejected: false\n");
   });
 });
 
@@ -177,6 +178,14 @@ describe("a program", () => {
     make(script("process.stdout.write(String(process.env.MALLOC_ARENA_MAX))"), { server: true });
     const env = { PATH: dirname(process.execPath) };
     expect(spawnSync(join(folder, "bin", "p"), { encoding: "utf8", env }).stdout).toBe("1");
+  });
+
+  test.skipIf(process.platform === "win32")("gets the same flags for node from a shell and from a lab", () => {
+    make(script("process.stdout.write(JSON.stringify(process.execArgv))"), { server: true, frugal: true });
+    const program = join(folder, "bin", "p");
+    const flags = JSON.parse(spawnSync(program, { encoding: "utf8", env: { PATH: dirname(process.execPath) } }).stdout) as string[];
+    expect(flags).toContain("--v8-pool-size=1");
+    expect(nodeFlagsOf(program)).toEqual(flags);
   });
 
   test("does not keep a signal from a program that is still being loaded", () => {

@@ -1,6 +1,6 @@
 /** Starting a member as a process of its own. Tests hand in another way to do it; the lab sees no difference. */
 import { type ChildProcess, type Serializable, spawn } from "node:child_process";
-import { closeSync, openSync, readSync } from "node:fs";
+import { nodeFlagsOf } from "./node-flags.ts";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import type { LabWord, MemberWord, SignalWord } from "../../ground/probe/channel.ts";
 
@@ -73,28 +73,6 @@ export function endProcess(process: Pick<MemberProcess, "kill">, graceMs: number
   return clock.after(graceMs, () => {
     if (process.kill("SIGKILL")) onOverdue?.();
   });
-}
-
-/**
- * What node itself runs, a shell less: scripts, also those whose first lines have a shell say how, as our own programs' do (tools/launcher.mjs).
- * @returns the flags that stand there for node; undefined for any other program
- */
-function nodeFlagsOf(program: string): readonly string[] | undefined {
-  let file: number;
-  try {
-    file = openSync(program, "r");
-  } catch {
-    // the attempt to start it will say what is wrong
-    return undefined;
-  }
-  const head = Buffer.alloc(128);
-  readSync(file, head, 0, head.length, 0);
-  closeSync(file);
-  const [first = "", second = ""] = head.toString("latin1").split("\n");
-  if (first !== "#!/bin/sh" || !second.startsWith('":" //')) return /^#!.*node/.test(first) ? [] : undefined;
-  // Electron's TLS is another library, which has no such flags
-  const flags = process.versions["electron"] === undefined ? /exec node (.*)"\$0"/.exec(second)?.[1] : undefined;
-  return flags?.split(" ").filter((flag) => flag !== "") ?? [];
 }
 
 /** Signals that do nothing to a process that runs. */

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import type { LabWord, MemberWord } from "../../../core/ground/probe/channel.ts";
 import type { ProbeRecord } from "../../../core/ground/probe/records.ts";
+import { nodeFlagsOf } from "../../../core/hosts/member/node-flags.ts";
 import { etcdctlWith, ourEtcd, realEtcd } from "./programs.ts";
 
 /** Generous: a machine may be busy with other things, and nothing is measured by it. */
@@ -70,7 +71,8 @@ export class MemberProcess {
     ];
     const real = this.plan.real === true ? realEtcd! : (this.plan.real ?? false);
     const acting = this.plan.compatibleWith === undefined ? [] : [`--compatible-with=${this.plan.compatibleWith}`];
-    const [command, args] = real === false ? [process.execPath, [await ourEtcd(), ...acting, ...flags]] : [real, flags];
+    const program = real === false ? await ourEtcd() : real;
+    const [command, args] = real === false ? [process.execPath, [...(nodeFlagsOf(program) ?? []), program, ...acting, ...flags]] : [program, flags];
     const stdio: StdioOptions = this.plan.lab === true ? ["ignore", "pipe", "pipe", "ipc"] : ["ignore", "pipe", "pipe"];
     const child = spawn(command, args, { stdio, cwd: this.plan.folder });
     this.child = child;

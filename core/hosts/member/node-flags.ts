@@ -1,0 +1,24 @@
+/** What node itself runs, a shell less: scripts, also those whose first lines have a shell say how, as our own programs' do (tools/launcher.mjs). */
+import { closeSync, openSync, readSync } from "node:fs";
+
+const HEAD_BYTES = 512;
+/** Electron's TLS is another library, which has no such flag. */
+const NOT_OF_ELECTRON = "--use-openssl-ca";
+
+/** @returns the flags that stand there for node; undefined for any other program */
+export function nodeFlagsOf(program: string): readonly string[] | undefined {
+  let file: number;
+  try {
+    file = openSync(program, "r");
+  } catch {
+    // the attempt to start it will say what is wrong
+    return undefined;
+  }
+  const head = Buffer.alloc(HEAD_BYTES);
+  readSync(file, head, 0, head.length, 0);
+  closeSync(file);
+  const [first = "", second = ""] = head.toString("latin1").split("\n");
+  if (first !== "#!/bin/sh" || !second.startsWith('":" //')) return /^#!.*node/.test(first) ? [] : undefined;
+  const flags = /exec node (.*)"\$0"/.exec(second)?.[1]?.split(" ") ?? [];
+  return flags.filter((flag) => flag !== "" && (flag !== NOT_OF_ELECTRON || process.versions["electron"] === undefined));
+}
