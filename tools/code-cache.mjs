@@ -138,6 +138,7 @@ async function trial(bin, lib, folder, signal) {
   await run(program("etcdctl"), [...all, "move-leader", members[1].id], signal);
   await run(program("etcdctl"), ["--endpoints", endpoints[0], "snapshot", "save", join(folder, "copy.db")], signal);
   await run(program("etcdutl"), ["snapshot", "status", join(folder, "copy.db"), "-w", "table"], signal);
+  await run(program("etcdutl"), ["snapshot", "restore", join(folder, "copy.db"), "--data-dir", join(folder, "restored")], signal);
   const { id } = await window.call("terminal.open", { host: "m1", columns: 80, rows: 24 });
   const shown = window.next((frame) => JSON.stringify(frame).includes("trial-3"), signal);
   // of the last member, whose cache is the one that stays

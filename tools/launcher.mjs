@@ -21,12 +21,14 @@ const firstLines = (nodeFlags, setting) => `#!/bin/sh
 /** As a lab starts its servers (core/hosts/member/member-process.ts has the reason). */
 const ONE_ARENA = "export MALLOC_ARENA_MAX=1; ";
 
+/** By itself V8 compiles on four threads at once, while the one that does the work waits for a core. */
+const ONE_HELPER = "--v8-pool-size=1";
+
 /**
- * V8's own choices suit one program on a machine. They let a heap grow to four times what lives in it, and with it the buffers that its garbage
- * holds; and four threads compile at once, while the one that answers waits for a core. Each start takes 20 ms more for these flags: node's own
- * modules were compiled under others.
+ * By itself V8 lets a heap grow to four times what lives in it, and with it the buffers that its garbage holds. Each start takes 20 ms more for
+ * these flags: node's own modules were compiled under others.
  */
-const ONE_OF_MANY = ["--heap-growing-percent=20", "--max-semi-space-size=8", "--v8-pool-size=1"];
+const SMALL_HEAP = ["--heap-growing-percent=20", "--max-semi-space-size=8"];
 
 /**
  * @param {string} name of the script in ../lib, without .js
@@ -36,14 +38,15 @@ const ONE_OF_MANY = ["--heap-growing-percent=20", "--max-semi-space-size=8", "--
  *   finds those that came while it was loaded in globalThis[Symbol.for("quorum-lab.signals")]
  * @param {boolean} [options.ownAuthorities] it names the authorities of every TLS connection itself (core/ground/tls/authorities.ts): node's are not loaded
  * @param {boolean} [options.server] it runs for long, and starts no other program
- * @param {boolean} [options.frugal] many of it run side by side
+ * @param {boolean} [options.tool] it runs for a moment, beside the members that it asks
+ * @param {boolean} [options.frugal] many of it run side by side, with small heaps
  * @param {string} [options.calls] the script runs nothing by itself: this export of it is the program
  * @param {boolean} [options.keeps] makes the caches: at the end, and whenever SIGUSR2 comes
  * @param {readonly string[]} [options.exports] it is no program but a module with these names, which stand in its text so that `import` finds them
  */
 export function launcherText(name, options = {}) {
-  const { parts = [], signals = false, ownAuthorities = false, server = false, frugal = false, calls, keeps = false, exports = [] } = options;
-  const nodeFlags = [...(ownAuthorities ? ["--use-openssl-ca"] : []), ...(frugal ? ONE_OF_MANY : [])];
+  const { parts = [], signals = false, ownAuthorities = false, server = false, tool = false, frugal = false, calls, keeps = false, exports = [] } = options;
+  const nodeFlags = [...(ownAuthorities ? ["--use-openssl-ca"] : []), ...(frugal ? SMALL_HEAP : []), ...(server || tool ? [ONE_HELPER] : [])];
   return `${exports.length > 0 ? "" : firstLines(nodeFlags, server ? ONE_ARENA : "")}"use strict";
 ${signals ? NOTING : ""}const { readFileSync, statSync } = require("node:fs");
 const { dirname, join } = require("node:path");

@@ -108,6 +108,7 @@ async function visitRun(
       const whole = reading.wholeOf((overflow + 1) * pageSize);
       data.copy(whole);
       for (const [from, to] of partsToCheck(data, whole.length)) {
+        if (to <= pageSize) continue;
         const got = from + (await reading.fill(whole.subarray(from, to), id * pageSize + from));
         if (got < to) throw damaged("bbolt.truncated", path, id * pageSize, `page ${id} is cut short`, `${whole.length} bytes`, `${got} bytes`);
       }

@@ -27,7 +27,7 @@ async function download(bytes: Buffer, blobBytes: number): Promise<{ flaw: strin
 }
 
 describe("a snapshot that is downloaded", () => {
-  it.each([31, 1000, 32_768, 102_410])("is stored whole from blobs of %i bytes", async (blobBytes) => {
+  it.each([3, 31, 1000, 32_768, 102_410])("is stored whole from blobs of %i bytes", async (blobBytes) => {
     const { flaw, stored } = await download(snapshot, blobBytes);
     expect([flaw, stored.equals(snapshot)]).toEqual([undefined, true]);
   });

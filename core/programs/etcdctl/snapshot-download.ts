@@ -1,19 +1,21 @@
 /** A snapshot on its way into a file. Its last 32 bytes are the digest of all before them: checked here, kept in the file. */
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
-import { writeSync } from "../../ground/platform/rights/fs.ts";
+import { writeSync, writevSync } from "../../ground/platform/rights/fs.ts";
 
 const TRAILER_BYTES = 32;
 /** Holds a message with etcd's blob of 32 KiB. */
 const MESSAGE_BYTES = 33 * 1024;
+/** So many blobs go into one write. */
+const BLOBS_A_WRITE = 8;
 /** Handed to the disk while more comes: the last sync has little left to do. */
 const SYNC_BYTES = 8 * 1024 * 1024;
 
 export class SnapshotDownload {
   bytes = 0;
   private readonly digest = createHash("sha256");
-  /** the last bytes so far, which are not in the digest */
-  private tail = Buffer.alloc(0);
+  /** the last ones so far, which are neither in the file nor in the digest: the trailer is among them */
+  private readonly held: Buffer[] = [];
   private readonly lent = new Set<ArrayBufferLike>();
   private readonly spare: ArrayBufferLike[] = [];
   private syncing: Promise<void> | undefined;
@@ -21,7 +23,7 @@ export class SnapshotDownload {
 
   constructor(private readonly file: FileHandle) {}
 
-  /** For the messages of the stream: it serves again once a blob in it was added. */
+  /** For the messages of the stream: it serves again once a blob in it was written. */
   readonly memory = (bytes: number): Buffer => {
     if (bytes > MESSAGE_BYTES) return Buffer.allocUnsafe(bytes);
     const memory = this.spare.pop() ?? new ArrayBuffer(MESSAGE_BYTES);
@@ -31,16 +33,13 @@ export class SnapshotDownload {
 
   /** Writes on the spot: copying so little to the kernel takes less than handing it to a thread. @throws NodeJS.ErrnoException */
   add(blob: Buffer): void {
-    // a short write is how a nearly full disk answers: the rest tells why
-    for (let written = 0; written < blob.length;) written += writeSync(this.file.fd, blob, written);
     this.bytes += blob.length;
-    this.hash(blob);
-    if (this.lent.delete(blob.buffer)) this.spare.push(blob.buffer);
-    if (this.syncing === undefined && this.bytes - this.syncedAt >= SYNC_BYTES) this.syncEarly();
+    if (this.held.push(blob) > BLOBS_A_WRITE) this.writeAllButTrailer();
   }
 
-  /** @throws NodeJS.ErrnoException of an early sync too: the kernel tells of a failure only once */
+  /** After the last blob. @throws NodeJS.ErrnoException of an early sync too: the kernel tells of a failure only once */
   async durable(): Promise<void> {
+    this.write(this.held);
     await this.syncing;
     await this.file.sync();
   }
@@ -48,17 +47,29 @@ export class SnapshotDownload {
   /** What is wrong with all that was added, in etcd's words. */
   flaw(): string | undefined {
     if (this.bytes % 512 !== TRAILER_BYTES) return `sha256 checksum not found [bytes: ${this.bytes}]`;
-    const computed = this.digest.digest();
-    return computed.equals(this.tail) ? undefined : `expected sha256 [${[...this.tail].join(" ")}], got [${[...computed].join(" ")}]`;
+    const rest = Buffer.concat(this.held);
+    const computed = this.digest.update(rest.subarray(0, -TRAILER_BYTES)).digest();
+    const trailer = rest.subarray(-TRAILER_BYTES);
+    return computed.equals(trailer) ? undefined : `expected sha256 [${[...trailer].join(" ")}], got [${[...computed].join(" ")}]`;
   }
 
-  private hash(blob: Buffer): void {
-    const whole = blob.length >= TRAILER_BYTES;
-    if (whole) this.digest.update(this.tail);
-    const seen = whole ? blob : Buffer.concat([this.tail, blob]);
-    const cut = Math.max(0, seen.length - TRAILER_BYTES);
-    this.digest.update(seen.subarray(0, cut));
-    this.tail = Buffer.from(seen.subarray(cut));
+  private writeAllButTrailer(): void {
+    let count = this.held.length;
+    for (let kept = 0; kept < TRAILER_BYTES && count > 0;) kept += this.held[--count]!.length;
+    const blobs = this.held.splice(0, count);
+    this.write(blobs);
+    for (const blob of blobs) {
+      this.digest.update(blob);
+      if (this.lent.delete(blob.buffer)) this.spare.push(blob.buffer);
+    }
+    if (this.syncing === undefined && this.bytes - this.syncedAt >= SYNC_BYTES) this.syncEarly();
+  }
+
+  private write(blobs: Buffer[]): void {
+    const bytes = blobs.reduce((sum, { length }) => sum + length, 0);
+    let written = writevSync(this.file.fd, blobs);
+    // a short write is how a nearly full disk answers: the rest tells why
+    while (written < bytes) written += writeSync(this.file.fd, Buffer.concat(blobs), written);
   }
 
   private syncEarly(): void {

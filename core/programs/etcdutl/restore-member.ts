@@ -11,8 +11,9 @@ import { computeClusterId } from "../../etcd/membership/ids.ts";
 import { encodeMember, formatId, type Member } from "../../etcd/membership/member.ts";
 import { encodeV2Snapshot } from "../../etcd/membership/v2-snapshot.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
+import { ahead } from "../../ground/platform/ahead.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
-import type { Disk } from "../../ground/platform/disk.ts";
+import type { Disk, DiskFile } from "../../ground/platform/disk.ts";
 import * as raftpb from "../../ground/proto/gen/raftpb.ts";
 import { Metadata } from "../../ground/proto/gen/v2pb.ts";
 import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
@@ -20,8 +21,8 @@ import { Snapshot as WalSnapshot } from "../../ground/proto/gen/walpb.ts";
 import { Wal } from "../../etcd/wal/wal.ts";
 import { readKeys } from "./snapshot-keys.ts";
 
-const DIGEST_BYTES = 32;
-const COPY_BYTES = 256 * 1024;
+export const DIGEST_BYTES = 32;
+const COPY_BYTES = 1024 * 1024;
 /** Handed to the disk before the next so many come. */
 const SYNC_BYTES = 16 * 1024 * 1024;
 
@@ -50,6 +51,18 @@ const number64 = (value: number): Buffer => {
   return bytes;
 };
 
+/** The first `length` bytes. A chunk's memory serves again for the third after it. */
+async function* chunksOf(file: DiskFile, path: string, length: number): AsyncGenerator<Buffer> {
+  const buffers = Array.from({ length: 3 }, () => Buffer.allocUnsafeSlow(COPY_BYTES));
+  for (let offset = 0, turn = 0; offset < length; turn++) {
+    const room = buffers[turn % buffers.length]!.subarray(0, length - offset);
+    const count = await file.read(room, offset);
+    if (count === 0) throw new SnapshotError(`${path}: unexpected end at offset ${offset}, expected ${length} bytes`);
+    yield room.subarray(0, count);
+    offset += count;
+  }
+}
+
 /** Copies the file without its digest, checking it on the way. */
 async function copyDatabase(disk: Disk, plan: RestorePlan, target: string): Promise<void> {
   const source = await disk.open(plan.snapshot, "read");
@@ -60,29 +73,23 @@ async function copyDatabase(disk: Disk, plan: RestorePlan, target: string): Prom
     if (!hasDigest && !plan.skipHashCheck) throw new SnapshotError("snapshot missing hash but --skip-hash-check=false");
     const length = hasDigest ? size - DIGEST_BYTES : size;
     const digest = createHash("sha256");
-    // one buffer is read into and hashed while the other one is written, and the disk gets its work early
-    let [buffer, other] = [Buffer.allocUnsafeSlow(COPY_BYTES), Buffer.allocUnsafeSlow(COPY_BYTES)];
     let writing: Promise<void> = Promise.resolve();
     let syncing: Promise<void> = Promise.resolve();
-    let unsynced = 0;
-    for (let offset = 0; offset < length;) {
-      const count = source.readSync(buffer.subarray(0, Math.min(COPY_BYTES, length - offset)), offset);
+    let [offset, unsynced] = [0, 0];
+    // threads read the next chunk and write this one while it is hashed, and the disk gets its work early
+    for await (const chunk of ahead(chunksOf(source, plan.snapshot, length))) {
       await writing;
-      if (count === 0) throw new SnapshotError(`${plan.snapshot}: unexpected end at offset ${offset}, expected ${length} bytes`);
-      const chunk = buffer.subarray(0, count);
       writing = copy.write([chunk], offset);
       // a failure is told where it is awaited
       writing.catch(() => undefined);
       digest.update(chunk);
-      unsynced += count;
-      if (unsynced >= SYNC_BYTES) {
-        unsynced = 0;
-        await syncing;
-        syncing = copy.datasync();
-        syncing.catch(() => undefined);
-      }
-      offset += count;
-      [buffer, other] = [other, buffer];
+      offset += chunk.length;
+      unsynced += chunk.length;
+      if (unsynced < SYNC_BYTES) continue;
+      unsynced = 0;
+      await syncing;
+      syncing = copy.datasync();
+      syncing.catch(() => undefined);
     }
     await writing;
     await syncing;

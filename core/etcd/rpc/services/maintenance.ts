@@ -1,5 +1,6 @@
 /** etcdserverpb.Maintenance (etcd server/etcdserver/api/v3rpc/maintenance.go). */
 import { createHash } from "node:crypto";
+import { ahead } from "../../../ground/platform/ahead.ts";
 import { EtcdError } from "../../../ground/proto/errors.ts";
 import { AlarmRequest_AlarmAction, MaintenanceService, SnapshotResponse } from "../../../ground/proto/gen/etcdserverpb.ts";
 import { DATABASE_CHUNK_BYTES } from "../../server/api.ts";
@@ -101,23 +102,5 @@ class ReusedMessages {
     const writer = new Writer(this.buffers[this.turn++ % this.buffers.length]!);
     SnapshotResponse.write(message, writer);
     return writer.buffer.subarray(0, writer.position);
-  }
-}
-
-/** The same items, the next one asked for before this one is worked on: the disk reads while the network sends. */
-async function* ahead<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
-  const source = items[Symbol.asyncIterator]();
-  let next = source.next();
-  try {
-    for (;;) {
-      const { done, value } = await next;
-      if (done === true) return;
-      next = source.next();
-      // a failure is taken up where it is awaited, which may be never
-      next.catch(() => undefined);
-      yield value;
-    }
-  } finally {
-    await source.return?.();
   }
 }

@@ -9,7 +9,7 @@ import { renameSync as renameOpen } from "../node/rename.ts";
 import { type Afterwards, HostFile } from "./host-file.ts";
 import { currentUser } from "./user.ts";
 
-export { closeSync, constants, fstatSync, ftruncateSync, readSync, realpathSync, type Stats, writeSync } from "node:fs";
+export { closeSync, constants, fstatSync, ftruncateSync, readSync, realpathSync, type Stats, writeSync, writevSync } from "node:fs";
 
 const { R_OK, W_OK, O_WRONLY, O_RDWR, O_CREAT } = fs.constants;
 
