@@ -15,7 +15,7 @@ import { hasChromium, windowFigures } from "./window.ts";
 
 // the program as it is built: with the flags and the code cache that it has in use, which a bundle made for a test has not
 process.env.OUR_ETCD ??= fileURLToPath(new URL("../../dist/bin/etcd", import.meta.url));
-// what its first lines do: the harness starts it with node itself. Real etcd heeds neither
+// what its first lines do beside node's flags: the harness starts it with node itself. Real etcd heeds neither
 delete process.env.NODE_EXTRA_CA_CERTS;
 process.env.MALLOC_ARENA_MAX = "1";
 
@@ -32,6 +32,7 @@ const plan: Plan = values.quick
   ? {
       seconds: 0.6,
       rounds: 2,
+      idleRounds: 5,
       inFlight: [1, 4, 64, 128, 512],
       failovers: 3,
       starts: 5,
@@ -43,6 +44,7 @@ const plan: Plan = values.quick
   : {
       seconds: 2,
       rounds: 5,
+      idleRounds: 15,
       inFlight: [1, 4, 64, 128, 512],
       failovers: 100,
       starts: 30,

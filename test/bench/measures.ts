@@ -20,6 +20,7 @@ export interface Plan {
   /** of each load */
   readonly seconds: number;
   readonly rounds: number;
+  readonly idleRounds: number;
   readonly inFlight: readonly number[];
   readonly failovers: number;
   readonly starts: number;
@@ -45,8 +46,7 @@ async function targetsOf(sides: readonly Side[]): Promise<Target[]> {
 /** Calls after which code that is compiled as it runs has been compiled, and how long they may take on a slow machine, ms. */
 const warmCalls = 20_000;
 const warmMs = 15_000;
-/** Idle members are looked at more than once: the first seconds are still the end of a start. */
-const idleRounds = 3;
+/** Idle members are looked at for so long, and more than once: the first seconds are still the end of a start. */
 const idleMs = 4000;
 
 /**
@@ -88,7 +88,7 @@ export async function threeMembers(figures: Figures, plan: Plan): Promise<void> 
   await withBoth(3, async (sides) => {
     const targets = await targetsOf(sides);
     await pause(1500);
-    for (let round = 0; round < idleRounds; round++) {
+    for (let round = 0; round < plan.idleRounds; round++) {
       const before = targets.map(({ pids }) => cpuOf(pids));
       await pause(idleMs);
       for (const [at, { real, pids }] of targets.entries()) {
@@ -188,25 +188,20 @@ export async function snapshots(figures: Figures, plan: Plan): Promise<void> {
       for (const { real, cluster } of inTurn(sides, round)) {
         const file = join(cluster.folder, "bench.db");
         const target = join(cluster.folder, "restored");
-        const [ctl, utl] = real
-          ? [[rival!.etcdctl], [rival!.etcdutl]]
-          : [
-              [process.execPath, dist("etcdctl")],
-              [process.execPath, dist("etcdutl")],
-            ];
+        const [ctl, utl] = real ? [rival!.etcdctl, rival!.etcdutl] : [dist("etcdctl"), dist("etcdutl")];
         const timed = async (command: readonly string[]): Promise<number> => {
           const started = performance.now();
           await run(command[0]!, command.slice(1), { env: { ...process.env, ETCDCTL_API: "3" } });
           return performance.now() - started;
         };
-        const saved = await timed([...ctl, `--endpoints=${cluster.endpoints[0]}`, "snapshot", "save", file]);
+        const saved = await timed([ctl, `--endpoints=${cluster.endpoints[0]}`, "snapshot", "save", file]);
         figures.note(real, `snapshot save, ${plan.snapshotMegabytes} MB`, "ms", "lower", saved);
         figures.note(
           real,
           `snapshot restore, ${plan.snapshotMegabytes} MB`,
           "ms",
           "lower",
-          await timed([...utl, "snapshot", "restore", file, "--data-dir", target]),
+          await timed([utl, "snapshot", "restore", file, "--data-dir", target]),
         );
         await rm(target, { recursive: true, force: true });
         await rm(file, { force: true });
