@@ -7,7 +7,7 @@ const may = {
   "ground/tls": ["ground/platform"],
   "ground/h2": ["ground/platform"],
   "ground/proto": [],
-  "ground/schedule": [],
+  "ground/schedule": ["ground/platform"],
   "ground/expressions": [],
   "ground/probe": [],
   "etcd/raft": ["ground/proto"],

@@ -2,7 +2,7 @@
  * Calendar events: systemd's OnCalendar= (systemd.time(7)) and what cron shares with it, the walk to the next moment that
  * fits. Hosts of a lab live in UTC.
  */
-import { isZone, momentsOf, zoneOffset } from "./zones.ts";
+import { isZone, momentsOf, zoneOffset } from "../platform/time-zones.ts";
 
 export interface CalendarTimes {
   readonly years: ReadonlySet<number> | undefined;

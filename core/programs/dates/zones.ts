@@ -1,4 +1,5 @@
 /** Time zones as the variable TZ names them: `Europe/Berlin`, `UTC`, `CET-1`. The rules are those that Intl knows. */
+import { isZone, zoneOffset } from "../../ground/platform/time-zones.ts";
 
 export interface Zone {
   /** seconds to add to UTC */
@@ -41,16 +42,7 @@ export function offsetText(seconds: number, separator = ""): string {
 }
 
 function byRules(timeZone: string): Zone {
-  const clock = new Intl.DateTimeFormat("en-US", {
-    timeZone,
-    hourCycle: "h23",
-    ...{ year: "numeric", month: "numeric", day: "numeric", hour: "numeric", minute: "numeric", second: "numeric" },
-  });
-  const offset = (ms: number): number => {
-    const part = Object.fromEntries(clock.formatToParts(ms).map(({ type, value }) => [type, Number(value)]));
-    const local = Date.UTC(part["year"]!, part["month"]! - 1, part["day"], part["hour"], part["minute"], part["second"]);
-    return Math.round((local - Math.floor(ms / SECOND_MS) * SECOND_MS) / SECOND_MS);
-  };
+  const offset = (ms: number): number => Math.round(zoneOffset(timeZone, ms) / SECOND_MS);
   const nameIn = (locale: string, timeZoneName: "short" | "long", ms: number): string =>
     new Intl.DateTimeFormat(locale, { timeZone, timeZoneName }).formatToParts(ms).find(({ type }) => type === "timeZoneName")?.value ?? "";
   const name = (ms: number): string =>
@@ -70,12 +62,8 @@ function make(written: string): Zone {
   // CET-1CEST,M3.5.0,M10.5.0/3 and EST5EDT have a summer, whose rules go by the name
   const [summer, winter] = /^([A-Z]{3,4})-?\d+[A-Z]{3,4}(?=,|$)/.exec(written) ?? [written];
   const name = ["CET", "EET", "MET", "WET"].find((one) => one === winter) ?? summer;
-  try {
-    return byRules(name);
-  } catch {
-    // the C library takes the first letters of what it does not know for the name of UTC
-    return fixed(/^[A-Za-z]{3,}/.exec(written)?.[0] ?? "UTC", 0);
-  }
+  // the C library takes the first letters of what it does not know for the name of UTC
+  return isZone(name) ? byRules(name) : fixed(/^[A-Za-z]{3,}/.exec(written)?.[0] ?? "UTC", 0);
 }
 
 /** @param variable TZ; a host of a lab without it has UTC */
