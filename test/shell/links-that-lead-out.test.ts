@@ -81,3 +81,14 @@ describe.skipIf(missing.length > 0)(`a link that leads out${needs}`, { timeout: 
     }
   });
 });
+
+describe.skipIf(missing.length > 0)(`a link to an older snapshot${needs}`, { timeout: 90_000 }, () => {
+  it("is replaced by a new snapshot of its name, and the older one stays", async () => {
+    const { out } = await sh(
+      "echo old > old.db; ln -s old.db latest.db; etcdctl snapshot save latest.db >&2; cat old.db; stat -c %F latest.db\n",
+      "--members",
+      "1",
+    );
+    expect(out).toBe("old\nregular file\n");
+  });
+});

@@ -8,6 +8,10 @@ const WORDS: Readonly<Record<string, string>> = {
   EISDIR: "Is a directory",
   ENOTDIR: "Not a directory",
   ENOSPC: "No space left on device",
+  EDQUOT: "Disk quota exceeded",
+  EFBIG: "File too large",
+  ENOTEMPTY: "Directory not empty",
+  EXDEV: "Invalid cross-device link",
   EIO: "Input/output error",
   EROFS: "Read-only file system",
   EMFILE: "Too many open files",
@@ -30,7 +34,11 @@ export function goWords(error: unknown): string | undefined {
   return WORDS[(error as NodeJS.ErrnoException).code ?? ""]?.toLowerCase();
 }
 
-export const goError = (error: unknown): string => goWords(error) ?? (error as Error).message;
+/** The system's words alone: node puts the code before them, and call and path behind. */
+export function goError(error: unknown): string {
+  const { message } = error as Error;
+  return goWords(error) ?? /^E[A-Z0-9]+: (.+?), \w+/.exec(message)?.[1] ?? message;
+}
 
 /** "open NAME: no such file or directory" */
 export function unreadWords(name: string, error: unknown): string {

@@ -54,6 +54,11 @@ it.each([
   ["rm -f secret", "rm: cannot remove 'secret': Operation not permitted"],
   ["chmod 777 d", "chmod: changing permissions of 'd': Operation not permitted"],
   ["chown ann d", "chown: changing ownership of 'd': Operation not permitted"],
+  ["crontab secret", "secret: Permission denied"],
+  ["diff shut/f d/f", "diff: shut/f: Permission denied"],
+  ["less shut/f", "shut/f: Permission denied"],
+  ["strings secret", "strings: secret: Permission denied"],
+  ["scp shut/f m2:", "scp: shut/f: Permission denied"],
   ["systemctl stop etcd", "Failed to stop etcd.service: Access denied"],
 ])("another user may not: %s", async (line, expected) => expect(await said(`su ann -c '${line}' || echo failed`)).toBe(`${expected}\nfailed`));
 

@@ -1,6 +1,7 @@
 /** auger: Kubernetes' objects as etcd has them, read and written by people. Its commands and flags are those of etcd-io/auger. */
 import { parse } from "yaml";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
+import { unreadWords } from "../../ground/platform/system-words.ts";
 import { encodeStored, readObject } from "../../kubernetes/schema/index.ts";
 import { type Command, Exit, ExitError, runCommand } from "../cobra/command.ts";
 import type { FlagDefinition, FlagKind, FlagSet } from "../cobra/flags.ts";
@@ -20,10 +21,18 @@ const output = flag("output o", "yaml or json", "string", "yaml");
 const database = flag("file f", "A member's database, or a snapshot");
 const revision = flag("revision r", "As it was then; 0: now", "int");
 
+function contentOf(io: ProgramIo, file: string): Buffer {
+  try {
+    return readFileSync(io.path(file));
+  } catch (error) {
+    throw failure(unreadWords(file, error));
+  }
+}
+
 /** Without the line break that `etcdctl get` adds. */
 async function inputOf(io: ProgramIo, file: string): Promise<Buffer> {
   const parts: Buffer[] = [];
-  if (file !== "" && file !== "-") parts.push(readFileSync(io.path(file)));
+  if (file !== "" && file !== "-") parts.push(contentOf(io, file));
   else for await (const part of io.stdin) parts.push(part);
   const data = Buffer.concat(parts);
   if (data.length === 0) throw failure("no input data");

@@ -4,6 +4,7 @@ import { parseJson, readInput } from "./files.ts";
 import { CfsslError, readFlags } from "./flags.ts";
 import { VERSION } from "./index.ts";
 import { writeFileSync } from "../../ground/platform/rights/fs.ts";
+import { goError } from "../../ground/platform/system-words.ts";
 
 interface Answer {
   readonly success?: boolean;
@@ -45,7 +46,7 @@ export const cfssljson: Program = async (io) => {
       const text = parts[part] ?? parts[older] ?? "";
       if (text === "") continue;
       if (flags.has("stdout")) io.stdout.write(`${text}\n`);
-      else writeFileSync(io.path(name + end), text, { mode });
+      else save(io, name + end, text, mode);
     }
     return 0;
   } catch (error) {
@@ -55,3 +56,11 @@ export const cfssljson: Program = async (io) => {
     return error instanceof CfsslError ? error.exitCode : 1;
   }
 };
+
+function save(io: ProgramIo, name: string, text: string, mode: number): void {
+  try {
+    writeFileSync(io.path(name), text, { mode });
+  } catch (error) {
+    throw new CfsslError(`open ${name}: ${goError(error)}`);
+  }
+}

@@ -3,6 +3,7 @@ import { JsonCutter } from "../../ground/proto/exact-json.ts";
 import type { ProgramIo } from "../program.ts";
 import { CfsslError } from "./flags.ts";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
+import { unreadWords } from "../../ground/platform/system-words.ts";
 
 /** @param name "-" is standard input. @throws CfsslError in Go's words */
 export async function readInput(io: ProgramIo, name: string): Promise<string> {
@@ -14,8 +15,7 @@ export async function readInput(io: ProgramIo, name: string): Promise<string> {
   try {
     return readFileSync(io.path(name), "utf8");
   } catch (error) {
-    const isFolder = (error as NodeJS.ErrnoException).code === "EISDIR";
-    throw new CfsslError(isFolder ? `read ${name}: is a directory` : `open ${name}: no such file or directory`);
+    throw new CfsslError(unreadWords(name, error));
   }
 }
 

@@ -19,7 +19,7 @@ import { helpText, USAGE } from "./usage.ts";
 import { ValueError } from "./values.ts";
 import { readdirSync } from "../../ground/platform/rights/fs.ts";
 import { Owners } from "../../ground/platform/rights/owners.ts";
-import { reasonOf } from "../../ground/platform/node/disk.ts";
+import { goError } from "../../ground/platform/system-words.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -146,7 +146,7 @@ function lookAtDataDir(log: ZapLog, dataDir: string): void {
     names = readdirSync(dataDir);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ENOENT")
-      fatal(log, "failed to list data directory", { dir: dataDir, error: `open ${dataDir}: ${reasonOf(error)}` });
+      fatal(log, "failed to list data directory", { dir: dataDir, error: `open ${dataDir}: ${goError(error)}` });
     names = [];
   }
   for (const name of names) {

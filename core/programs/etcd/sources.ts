@@ -8,7 +8,7 @@ import { type FlagSpec, flagTable } from "./flag-table.ts";
 import { SettingsError } from "./settings.ts";
 import { ValueError } from "./values.ts";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
-import { reasonOf } from "../../ground/platform/node/disk.ts";
+import { unreadWords } from "../../ground/platform/system-words.ts";
 
 /** Something to tell once a logger stands. */
 export interface Note {
@@ -166,7 +166,7 @@ export async function readConfigFile(path: string): Promise<Source> {
   try {
     text = readFileSync(path, "utf8");
   } catch (error) {
-    throw new SettingsError(`open ${path}: ${reasonOf(error)}`, { cause: error });
+    throw new SettingsError(unreadWords(path, error), { cause: error });
   }
   const document = await readYaml(text);
   if (document !== null && document !== undefined && (typeof document !== "object" || Array.isArray(document))) {

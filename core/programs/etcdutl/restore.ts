@@ -4,12 +4,14 @@ import { bootstrapMembers, InitialClusterError, parseInitialCluster, parseUrls }
 import type { Member } from "../../etcd/membership/member.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { accessSync, constants, type Stats, statSync } from "../../ground/platform/rights/fs.ts";
+import { unreadWords } from "../../ground/platform/system-words.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
 import { reported } from "./failure.ts";
 import { snapOf, walOf } from "./paths.ts";
-import { restoreMember, type RestorePlan } from "./restore-member.ts";
+import { DIGEST_BYTES, restoreMember, type RestorePlan } from "./restore-member.ts";
 import { consoleLog } from "./globals.ts";
 
 /** etcd maps so much of a database at first; told in the log, nothing is mapped here. */
@@ -78,6 +80,20 @@ async function mustBeAbsentOrEmpty(path: string, shown: string): Promise<void> {
   if (names.length > 0) throw new ExitError(Exit.Error, `data-dir ${JSON.stringify(shown)} not empty or could not be read`);
 }
 
+/** Before anything is made: what a failed restore leaves is in the way of the next. */
+function mustBeFile(path: string, shown: string): void {
+  let stats: Stats;
+  try {
+    accessSync(path, constants.R_OK);
+    stats = statSync(path);
+  } catch (error) {
+    throw new ExitError(Exit.Error, unreadWords(shown, error), { cause: error });
+  }
+  if (stats.isDirectory()) throw new ExitError(Exit.Error, `read ${shown}: is a directory`);
+  // etcd seeks to where the digest would begin
+  if (stats.size < DIGEST_BYTES) throw new ExitError(Exit.Error, `seek ${shown}: invalid argument`);
+}
+
 export const restoreCommand: Command = {
   use: "restore <filename> --data-dir {output dir} [options]",
   short: "Restores an etcd member snapshot to an etcd directory",
@@ -118,7 +134,7 @@ export const restoreCommand: Command = {
       const fields = { path: flags.args[0], "wal-dir": walShown, "data-dir": shown, "snap-dir": snapOf(shown) };
       const mapped = { "initial-memory-map-size": flags.int("initial-memory-map-size") || MAP_BYTES };
       consoleLog(io, "INFO", "restoring snapshot", { ...fields, ...mapped });
-      if (!(await nodeDisk.exists(plan.snapshot))) throw new ExitError(Exit.Error, `open ${flags.args[0]!}: no such file or directory`);
+      mustBeFile(plan.snapshot, flags.args[0]!);
       await restoreMember(nodeDisk, nodeClock, plan, (message, said) => consoleLog(io, "INFO", message, said));
       consoleLog(io, "INFO", "restored snapshot", { ...fields, ...mapped });
     });

@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from "../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../program.ts";
 import { Backend, dial } from "./backend.ts";
 import { backendOf, type Proxy, readConfiguration } from "./configuration.ts";
+import { whyAbsent } from "../why-absent.ts";
 
 const TLS_HANDSHAKE = 0x16;
 const answer = (status: string, text: string): string => `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n${text}`;
@@ -22,7 +23,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
   }
   const file = io.argv[io.argv.indexOf("-f") + 1];
   if (!io.argv.includes("-f") || file === undefined) return fail("Usage : haproxy [-f <cfgfile>] [ -c ] [ -v ]");
-  if (!existsSync(io.path(file))) return fail(`Cannot open configuration file/directory ${file} : No such file or directory`);
+  if (!existsSync(io.path(file))) return fail(`Cannot open configuration file/directory ${file} : ${whyAbsent(io, file)}`);
   const { proxies, alerts } = readConfiguration(readFileSync(io.path(file), "utf8"), file);
   if (alerts.length > 0) return fail(...alerts.map((one) => `config : ${one}`), "config : Fatal errors found in configuration.");
   for (const proxy of proxies.filter(({ uses }) => uses.some(({ length }) => length > 1)))

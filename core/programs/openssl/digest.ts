@@ -5,6 +5,7 @@ import { openInput, writeOutput } from "./files.ts";
 import { colons } from "./hex.ts";
 import { DIGESTS, OpensslError, readOpenssl } from "./options.ts";
 import { loadKey, loadPrivateKey } from "./private-keys.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 
 /** As openssl prints the digests that it was asked for by name. */
 const TITLES: Readonly<Record<string, string>> = { sha1: "SHA1", sha256: "SHA2-256", sha384: "SHA2-384", sha512: "SHA2-512", md5: "MD5" };
@@ -20,9 +21,9 @@ export async function dgst(io: ProgramIo, argv: readonly string[]): Promise<numb
   const parts: Buffer[] = [];
   let code = 0;
   for (const file of options.words.length === 0 ? [undefined] : options.words) {
-    const data = await openInput(io, file).catch(() => undefined);
-    if (data === undefined) {
-      io.stderr.write(`${file!}: No such file or directory\n`);
+    const data = await openInput(io, file).catch((error: Error) => fileError(error.cause));
+    if (typeof data === "string") {
+      io.stderr.write(`${file!}: ${data}\n`);
       code = 1;
     } else if (check !== undefined) {
       if (!options.has("signature")) throw new OpensslError("No signature to verify: use the -signature option");

@@ -18,7 +18,7 @@ export async function openInput(io: ProgramIo, file: string | undefined, then = 
   try {
     return readFileSync(io.path(file));
   } catch (error) {
-    throw new OpensslError(`Can't open "${file}" for reading, ${fileError(error)}${then === "" ? "" : `\n${then}`}`);
+    throw new OpensslError(`Can't open "${file}" for reading, ${fileError(error)}${then === "" ? "" : `\n${then}`}`, { cause: error });
   }
 }
 

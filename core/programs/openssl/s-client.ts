@@ -7,6 +7,7 @@ import { issuerText, subjectText } from "./name-text.ts";
 import { OpensslError, readOpenssl } from "./options.ts";
 import { trustedAuthorities } from "../trusted-authorities.ts";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
+import { fileError } from "../../ground/platform/system-words.ts";
 
 const CODES: Readonly<Record<string, string>> = {
   "": "0 (ok)",
@@ -39,8 +40,8 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
     if (path === undefined) return undefined;
     try {
       return readFileSync(io.path(path));
-    } catch {
-      throw new OpensslError(`Could not open file or uri for loading ${name} from ${path}: No such file or directory`);
+    } catch (error) {
+      throw new OpensslError(`Could not open file or uri for loading ${name} from ${path}: ${fileError(error)}`);
     }
   };
   const servername = options.value("servername") ?? (isIP(host) === 0 ? host : "");

@@ -11,6 +11,7 @@ import { lockByName } from "./name-lock.ts";
 import { SyncPace } from "./sync-pace.ts";
 import { mkdir, open, readdir, rename, renameSync, rm, stat } from "../rights/fs.ts";
 import { nameWithinHost, withinHost } from "../rights/within-host.ts";
+import { goError } from "../system-words.ts";
 
 /** Of the largest pages that a system has. */
 const BOTH_META_PAGES = 2 * 64 * 1024;
@@ -27,14 +28,8 @@ async function guarded<T>(operation: string, path: string, action: () => Promise
     return await action();
   } catch (error) {
     if (error instanceof DiskError) throw error;
-    throw new DiskError(operation, path, codeOf(error), `${operation} ${path}: ${reasonOf(error)}`, { cause: error });
+    throw new DiskError(operation, path, codeOf(error), `${operation} ${path}: ${goError(error)}`, { cause: error });
   }
-}
-
-/** The system's words alone, as Go's errors have them: node puts the code before them, and call and path behind. */
-export function reasonOf(error: unknown): string {
-  const { message } = error as Error;
-  return /^E[A-Z0-9]+: (.+?), \w+/.exec(message)?.[1] ?? message;
 }
 
 class NodeDiskFile implements DiskFile {
@@ -61,7 +56,7 @@ class NodeDiskFile implements DiskFile {
         done += count;
       }
     } catch (error) {
-      throw new DiskError("read", this.path, codeOf(error), `read ${this.path}: ${reasonOf(error)}`, { cause: error });
+      throw new DiskError("read", this.path, codeOf(error), `read ${this.path}: ${goError(error)}`, { cause: error });
     }
     return done;
   }

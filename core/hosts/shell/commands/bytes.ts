@@ -11,6 +11,7 @@ import { bytesOf } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { closeSync, existsSync, truncateSync } from "../../../ground/platform/rights/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const sizeOf = (text: string): number => bytesOf(text) ?? Number.NaN;
 
@@ -142,7 +143,7 @@ function truncate(call: Tool): void {
   const size = bytesOf(text!);
   if (size === undefined) throw new Refusal(`Invalid number: ‘${given!}’`);
   const known = model === undefined ? undefined : statOf(io, model);
-  if (model !== undefined && known === undefined) throw new Refusal(`cannot stat ${quoted(model)}: No such file or directory`);
+  if (model !== undefined && known === undefined) throw new Refusal(`cannot stat ${quoted(model)}: ${whyAbsent(io, model)}`);
   for (const name of call.words) {
     const before = statOf(io, name)?.size;
     if (before === undefined && call.has("c")) continue;

@@ -3,10 +3,11 @@ import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { maskOf } from "./made.ts";
 import { changedMode, letters } from "./modes.ts";
-import { ownStat, statOf, whyAbsent } from "./own-path.ts";
+import { ownStat, statOf } from "./own-path.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { chmodSync, lstatSync, readdirSync } from "../../../ground/platform/rights/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const octal = (mode: number): string => mode.toString(8).padStart(4, "0");
 

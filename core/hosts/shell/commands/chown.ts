@@ -3,9 +3,11 @@ import { chownSync, lstatSync, readdirSync } from "../../../ground/platform/righ
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Database } from "../accounts.ts";
 import type { Commands } from "./command.ts";
-import { ownPath, statOf, whyAbsent } from "./own-path.ts";
+import { statOf } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { quoted } from "./quoted.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 /** -1: it stays as it is */
 export interface Ids {

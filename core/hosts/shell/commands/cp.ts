@@ -4,7 +4,8 @@ import { shownName } from "../../../ground/platform/node/file-names.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder, maskOf } from "./made.ts";
-import { isFolder, ownPath, ownStat, statOf, targetFor, targetOf, whyAbsent } from "./own-path.ts";
+import { isFolder, ownStat, statOf, targetFor, targetOf } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { keepBackup, mayReplace, TARGET_OPTIONS, type Way, waysOf } from "./targets.ts";
 import { type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
@@ -22,6 +23,7 @@ import {
   utimesSync,
   writeFileSync,
 } from "../../../ground/platform/rights/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const SPEC =
   `a,archive d H L,dereference P,no-dereference p preserve:: no-preserve: r,R,recursive l,link s,symbolic-link parents x,one-file-system ` +

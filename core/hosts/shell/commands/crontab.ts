@@ -7,6 +7,8 @@ import { runEditor } from "./editors.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import { writeMade } from "./made.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import * as asCaller from "../../../ground/platform/rights/fs.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 
 const OPTIONS = "u: l e r i";
 const USAGE = `usage: crontab [-u user] FILE     install FILE ("-": what is piped in)
@@ -75,12 +77,15 @@ const crontab: ShellCommand = async (io, shell) => {
     return 1;
   }
   if (file !== undefined && file !== "-") {
-    const real = files.real(file, io.cwd);
-    if (!existsSync(real)) {
-      io.stderr.write(`${file}: No such file or directory\n`);
+    let text: string;
+    try {
+      // the program may write cron's folder, but reads with the rights of who calls it
+      text = asCaller.readFileSync(io.path(file), "utf8");
+    } catch (error) {
+      io.stderr.write(`${file}: ${fileError(error)}\n`);
       return 1;
     }
-    return install(readFileSync(real, "utf8")) ? 0 : 1;
+    return install(text) ? 0 : 1;
   }
   const parts: Buffer[] = [];
   for await (const part of io.stdin) parts.push(part);

@@ -8,6 +8,7 @@ import { statOf } from "./own-path.ts";
 import { named } from "./quoted.ts";
 import { bytesOf, shortSize } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 /** What --output calls a column. */
 type Field = "source" | "fstype" | "itotal" | "iused" | "iavail" | "ipcent" | "size" | "used" | "avail" | "pcent" | "file" | "target";
@@ -118,7 +119,7 @@ function mountpoint(call: Tool): number {
   const { io, shell } = call;
   const name = call.operand(0);
   if (statOf(io, name) === undefined) {
-    if (!call.has("q")) call.fail(`${name}: No such file or directory`);
+    if (!call.has("q")) call.fail(`${name}: ${whyAbsent(io, name)}`);
     return 1;
   }
   const is = shell.fileSystem.resolvePath(io.cwd, name) === "/";

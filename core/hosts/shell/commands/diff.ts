@@ -13,6 +13,7 @@ import { isFolder, statOf } from "./own-path.ts";
 import { Columns } from "./side-by-side.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { readdirSync } from "../../../ground/platform/rights/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const SPEC =
   "u U,unified: c C,context: q,brief s,report-identical-files r,recursive N,new-file i,ignore-case w,ignore-all-space b,ignore-space-change " +
@@ -175,7 +176,7 @@ class Comparison {
     if (words.length > 2) throw new Refusal(`extra operand '${words[2]!}'`, true);
     const missing = [a, b].filter((name) => name !== "-" && statOf(io, name) === undefined && !name.startsWith("/dev/"));
     if (missing.length > 0 && (!call.has("N") || missing.length === 2)) {
-      for (const name of missing) call.fail(`${name}: No such file or directory`);
+      for (const name of missing) call.fail(`${name}: ${whyAbsent(io, name)}`);
       return 2;
     }
     const [isFolderA, isFolderB] = [a !== "-" && isFolder(io, a), b !== "-" && isFolder(io, b)];

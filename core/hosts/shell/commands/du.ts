@@ -1,12 +1,13 @@
 /** du: what files and folders take of the disk, not how long they say they are: a log of etcd is made long before it is full. */
 import { shownName } from "../../../ground/platform/node/file-names.ts";
 import type { Commands } from "./command.ts";
-import { ownStat, statOf, whyAbsent } from "./own-path.ts";
+import { ownStat, statOf } from "./own-path.ts";
 import { namePattern } from "../../../programs/text/patterns.ts";
 import { bytesOf, shortSize } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { readdirSync } from "../../../ground/platform/rights/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const SPEC =
   "a,all apparent-size b,bytes B,block-size: c,total d,max-depth: D,dereference-args H h,human-readable si k m L,dereference P,no-dereference l,count-links S,separate-dirs s,summarize t,threshold: x,one-file-system 0,null exclude: ";

@@ -2,9 +2,10 @@
 import { posix } from "node:path";
 import { Arguments } from "../../../programs/text/getopt.ts";
 import type { Commands } from "./command.ts";
-import { statOf, whyAbsent } from "./own-path.ts";
+import { statOf } from "./own-path.ts";
 import { quoted } from "./quoted.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const SPEC = "+i,ignore-environment u,unset: C,chdir: S,split-string: 0,null";
 const PIECE = /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|\$\{(\w+)\}/gs;

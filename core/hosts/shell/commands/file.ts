@@ -2,7 +2,8 @@
 import { largest } from "../../../ground/platform/long-lists.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
-import { ownPath, ownStat, statOf, targetOf } from "./own-path.ts";
+import { ownStat, statOf, targetOf } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { type Tool, tool } from "./tool.ts";
 
 interface Kind {

@@ -4,12 +4,14 @@ import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { makeFolder } from "./made.ts";
 import { changedMode } from "./modes.ts";
-import { isFolder, ownPath, ownStat, statOf, whyAbsent } from "./own-path.ts";
+import { isFolder, ownStat, statOf } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { keepBackup, waysOf, type Way } from "./targets.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { chmodSync, chownSync, copyFileSync, mkdirSync, rmSync, utimesSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { type Ids, idsOf } from "./chown.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const USUAL_MODE = "755";
 

@@ -2,11 +2,13 @@
 import { posix } from "node:path";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
-import { isFolder, ownPath, ownStat, targetFor, whyAbsent } from "./own-path.ts";
+import { isFolder, ownStat, targetFor } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { agreed, keepBackup, TARGET_OPTIONS, waysOf, type Way } from "./targets.ts";
 import { type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { linkSync, realpathSync, rmSync, symlinkSync } from "../../../ground/platform/rights/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 /** The way from the link's folder to its target. */
 function relative(call: Tool, target: string, link: string): string {

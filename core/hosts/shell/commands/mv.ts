@@ -2,11 +2,13 @@
 import { sep } from "node:path";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
-import { ownPath, ownStat, whyAbsent } from "./own-path.ts";
+import { ownStat } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { keepBackup, mayReplace, TARGET_OPTIONS, waysOf, type Way } from "./targets.ts";
 import { type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { cpSync, renameSync, rmSync } from "../../../ground/platform/rights/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 /** A mounted folder of a container may lie on another file system. */
 function move(from: string, to: string): void {

@@ -4,7 +4,8 @@ import { lstatSync } from "../../../ground/platform/rights/fs.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { letters } from "./modes.ts";
-import { ownPath, targetOf } from "./own-path.ts";
+import { targetOf } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { type Tool, tool } from "./tool.ts";
 
 const LINKS_MAX = 20;

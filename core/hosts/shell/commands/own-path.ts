@@ -1,16 +1,9 @@
 /** Files by their own names: a link is itself there, and not what it leads to. */
-import { join, posix } from "node:path";
-import { storedName } from "../../../ground/platform/node/file-names.ts";
 import { linksAreFiles } from "../../../ground/platform/node/links.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
 import { lstatSync, type Stats, readlinkSync, statSync } from "../../../ground/platform/rights/fs.ts";
-
-/** @returns the real path */
-export function ownPath(io: ProgramIo, name: string): string {
-  const base = posix.basename(name);
-  return base === "" || base === "." || base === ".." ? io.path(name) : join(io.path(posix.dirname(name)), storedName(base));
-}
 
 /** @returns undefined where there is nothing */
 export function ownStat(io: ProgramIo, name: string): Stats | undefined {
@@ -20,16 +13,6 @@ export function ownStat(io: ProgramIo, name: string): Stats | undefined {
 /** What the name leads to. */
 export function statOf(io: ProgramIo, name: string): Stats | undefined {
   return seen(() => statSync(io.path(name), { throwIfNoEntry: false }));
-}
-
-/** Why {@link statOf} has found nothing. */
-export function whyAbsent(io: ProgramIo, name: string): string {
-  try {
-    statSync(io.path(name));
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "EACCES") return "Permission denied";
-  }
-  return "No such file or directory";
 }
 
 export const isFolder = (io: ProgramIo, name: string): boolean => statOf(io, name)?.isDirectory() === true;

@@ -46,7 +46,12 @@ export function locate(word: string, io: ProgramIo, shell: ShellControl): Place 
   if (host === undefined) return `ssh: Could not resolve hostname ${match[1]!}: Name or service not known`;
   if (host.off === true) return `ssh: ${noRoute(host)}`;
   const path = match[2] === "" ? "." : match[2]!.replace(/^~(?=\/|$)/, "/root");
-  return { host, path, real: host.files.real(path, "/root"), remote: true };
+  try {
+    return { host, path, real: host.files.real(path, "/root"), remote: true };
+  } catch (error) {
+    // the shell here would not know the other host's folder on this machine for what it is
+    throw Object.assign(error as Error, { path });
+  }
 }
 
 /** The other host fills in the stars of a source, which the shell here has left as they are. One that fits nothing stays as it is. */

@@ -2,11 +2,13 @@
 import { posix } from "node:path";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
-import { ownPath, ownStat, whyAbsent } from "./own-path.ts";
+import { ownStat } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { agreed } from "./targets.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { readdirSync, rmdirSync, type Stats, unlinkSync } from "../../../ground/platform/rights/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const kindOf = (stats: Stats): string =>
   stats.isDirectory() ? "directory" : stats.isSymbolicLink() ? "symbolic link" : stats.size === 0 ? "regular empty file" : "regular file";

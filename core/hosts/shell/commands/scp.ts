@@ -5,6 +5,7 @@ import type { Commands, ShellCommand } from "./command.ts";
 import { filledIn, isFolder, locate, type Place } from "./remote-place.ts";
 import { cpSync, existsSync, mkdirSync } from "../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const OPTIONS = "P: i: o: l: F: r p q C v 3";
 
@@ -35,7 +36,7 @@ const scp: ShellCommand = (io, shell) => {
 function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): boolean {
   const recursive = options.has("r");
   if (!existsSync(source.real)) {
-    io.stderr.write(`scp: ${source.path}: No such file or directory\n`);
+    io.stderr.write(`scp: ${source.path}: ${whyAbsent({ path: () => source.real }, source.path)}\n`);
     return false;
   }
   if (isFolder(source.real) && !recursive) {

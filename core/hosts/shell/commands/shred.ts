@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import { chmodSync, open, unlinkSync } from "../../../ground/platform/rights/fs.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
-import { ownPath } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { named } from "./quoted.ts";
 import { bytesOf } from "./sizes.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";

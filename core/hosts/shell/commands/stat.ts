@@ -3,10 +3,11 @@ import type { Stats } from "node:fs";
 import type { Commands } from "./command.ts";
 import { diskOf } from "./df.ts";
 import { modeText } from "./ls/long.ts";
-import { ownStat, statOf, whyAbsent } from "./own-path.ts";
+import { ownStat, statOf } from "./own-path.ts";
 import { type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import type { FileInfo } from "../host-file-system.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 /** "%Ln" is ours: the name and where it leads, without quotes. */
 const WHOLE = `  File: %Ln

@@ -29,7 +29,7 @@ async function strings(call: Tool): Promise<void> {
       show(left);
     } catch (error) {
       const why = fileError(error);
-      call.fail(why === "Is a directory" ? `Warning: '${file}' is a directory` : `'${file}': No such file`);
+      call.fail(why === "Is a directory" ? `Warning: '${file}' is a directory` : why === "Permission denied" ? `${file}: ${why}` : `'${file}': No such file`);
     }
   }
 }

@@ -1,7 +1,8 @@
 /** What cp, mv and ln have in common: where files go, what is asked before they replace others, and what is kept of those. */
 import { posix } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { isFolder, ownPath, ownStat, statOf } from "./own-path.ts";
+import { isFolder, ownStat, statOf } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { Refusal, type Tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { renameSync, type Stats } from "../../../ground/platform/rights/fs.ts";

@@ -3,10 +3,12 @@ import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands } from "./command.ts";
 import { timeOf } from "./date.ts";
 import { openMade } from "./made.ts";
-import { ownPath, ownStat, statOf } from "./own-path.ts";
+import { ownStat, statOf } from "./own-path.ts";
+import { ownPath } from "../../../programs/own-path.ts";
 import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { closeSync, lutimesSync, utimesSync } from "../../../ground/platform/rights/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 /** [[CC]YY]MMDDhhmm[.ss], in UTC as everywhere in a lab */
 function stampOf(text: string): Date | undefined {
@@ -27,7 +29,7 @@ function stampOf(text: string): Date | undefined {
 function timesOf(call: Tool): { readonly atime: Date; readonly mtime: Date } {
   const [date, stamp, reference] = [call.value("d"), call.value("t"), call.value("r")];
   const model = reference === undefined ? undefined : statOf(call.io, reference);
-  if (reference !== undefined && model === undefined) throw new Refusal(`failed to get attributes of '${reference}': No such file or directory`);
+  if (reference !== undefined && model === undefined) throw new Refusal(`failed to get attributes of '${reference}': ${whyAbsent(call.io, reference)}`);
   // with a file beside it, a date counts from that file's time
   const base = model?.mtime ?? new Date();
   const at = date !== undefined ? timeOf(date, base) : stamp !== undefined ? stampOf(stamp) : base;

@@ -6,6 +6,7 @@ import type { Commands, ShellCommand } from "./command.ts";
 import { existsSync, readFileSync } from "../../../ground/platform/rights/fs.ts";
 import { pause } from "../../../ground/platform/pause.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
 
 const WATCH = "interval,n: differences,d no-title,t exec,x color,c errexit,e chgexit,g";
 
@@ -36,7 +37,7 @@ const less: ShellCommand = async (io, shell) => {
   const files = io.argv.filter((word) => !word.startsWith("-") && !word.startsWith("+"));
   const missing = files.find((file) => !existsSync(io.path(file)));
   if (missing !== undefined) {
-    io.stderr.write(`${missing}: No such file or directory\n`);
+    io.stderr.write(`${missing}: ${whyAbsent(io, missing)}\n`);
     return 1;
   }
   const parts: Buffer[] = files.map((file) => readFileSync(io.path(file)));

@@ -4,11 +4,13 @@ import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
 import { Code, goStatusText, StatusError } from "../../../ground/proto/errors.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { humanBytes } from "../../go/text.ts";
+import { ownPath } from "../../own-path.ts";
+import type { ProgramIo } from "../../program.ts";
 import { clientLogText, connected } from "../connection.ts";
 import { logLine } from "../globals.ts";
 import { SnapshotDownload } from "../snapshot-download.ts";
 import { bad } from "./arguments.ts";
-import { constants, open, rename, rm } from "../../../ground/platform/rights/fs.ts";
+import { constants, lstatSync, open, rename, rm } from "../../../ground/platform/rights/fs.ts";
 
 const EXAMPLE = `# Of the member on this host, under a name with the time in it
 etcdctl snapshot save /backup/etcd-$(date +%Y%m%d-%H%M%S).db
@@ -26,19 +28,16 @@ const save: Command = {
     return connected(flags, io, async (connection) => {
       if (connection.endpoints.length !== 1)
         throw new ExitError(Exit.Interrupted, `snapshot must be requested to one selected node, not multiple [${connection.endpoints.join(" ")}]`);
-      const target = io.path(name);
-      const part = io.path(`${name}.part`);
+      const partName = `${name}.part`;
+      const unopened = (words: string): string => `could not open ${partName} (open ${partName}: ${words})`;
+      const part = await worded(unopened, () => io.path(partName));
       const interrupted = (error: unknown): ExitError =>
         new ExitError(Exit.Interrupted, io.signal.aborted ? "context canceled" : textOf(error as Error), { cause: error });
       let version = "";
       let bytes = 0;
       const started = performance.now();
+      const file = await worded(unopened, () => open(part, constants.O_WRONLY | constants.O_CREAT | constants.O_TRUNC, 0o600));
       try {
-        const file = await open(part, constants.O_WRONLY | constants.O_CREAT | constants.O_TRUNC, 0o600).catch((error: unknown) => {
-          throw new ExitError(Exit.Interrupted, `could not open ${name}.part (${goFileError(error as NodeJS.ErrnoException, `${name}.part`)})`, {
-            cause: error,
-          });
-        });
         try {
           logLine(io, "info", "created temporary db file", { path: `${name}.part` });
           const options = flags.changed("command-timeout") ? connection.brief() : connection.lasting();
@@ -66,12 +65,18 @@ const save: Command = {
         } finally {
           await file.close();
         }
-        await rename(part, target);
+        await worded(
+          (words) => `could not rename ${partName} to ${name} (rename ${partName} ${name}: ${words})`,
+          () => giveName(io, part, name),
+        );
       } catch (error) {
         await rm(part, { force: true });
         if (error instanceof ExitError) throw error;
-        if (error instanceof StatusError || (error as NodeJS.ErrnoException).code !== undefined) throw interrupted(error);
-        throw error;
+        if (error instanceof StatusError) throw interrupted(error);
+        const { code, syscall } = error as NodeJS.ErrnoException;
+        if (syscall === undefined) throw code === undefined ? error : interrupted(error);
+        const what = syscall.endsWith("sync") ? "fsync snapshot: sync" : "write snapshot: write";
+        throw new ExitError(Exit.Interrupted, `could not ${what} ${partName}: ${goError(error)}`, { cause: error });
       }
       logLine(io, "info", "fetched snapshot", {
         endpoint: connection.endpoints[0],
@@ -87,8 +92,23 @@ const save: Command = {
   },
 };
 
-/** A failure of open as Go words it. */
-const goFileError = (error: unknown, path: string): string => `open ${path}: ${goError(error)}`;
+/** @param say etcd's sentence around the system's words for a failure */
+async function worded<T>(say: (words: string) => string, action: () => T | Promise<T>): Promise<T> {
+  try {
+    return await action();
+  } catch (error) {
+    throw new ExitError(Exit.Interrupted, say(goError(error)), { cause: error });
+  }
+}
+
+/** As Go's rename: a link of that name is replaced, and the older snapshot to which it leads is left alone. */
+async function giveName(io: ProgramIo, part: string, name: string): Promise<void> {
+  const own = ownPath(io, name);
+  const there = lstatSync(own, { throwIfNoEntry: false });
+  // a name with a slash at its end is a folder, or the part could not have been made in it
+  if (name.endsWith("/") || there?.isDirectory() === true) throw new Error("file exists");
+  await rename(part, there?.isSymbolicLink() === true ? own : io.path(name));
+}
 
 /** Hands the words that follow `snapshot NAME` to etcdutl, flags and all. */
 function offline(name: "status" | "restore", short: string, flags: Command["flags"]): Command {

@@ -9,6 +9,8 @@ import { KubectlError } from "../failures.ts";
 import { byText, isObject, type Json, textAt } from "../objects/json.ts";
 import { yamlText } from "../output/yaml.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
+import { goWords, unreadWords } from "../../../ground/platform/system-words.ts";
+import { whyAbsent } from "../../why-absent.ts";
 
 export interface Named {
   readonly name: string;
@@ -54,7 +56,8 @@ export class Kubeconfig {
     try {
       document = parse(readFileSync(file, "utf8"));
     } catch (error) {
-      throw new KubectlError(`error loading config file "${this.shownPath(file)}": ${(error as Error).message.split("\n")[0]!}`);
+      const reason = goWords(error) === undefined ? (error as Error).message.split("\n")[0]! : unreadWords(this.shownPath(file), error);
+      throw new KubectlError(`error loading config file "${this.shownPath(file)}": ${reason}`);
     }
     if (document === null || document === undefined) document = {};
     if (!isObject(document)) throw new KubectlError(`error loading config file "${this.shownPath(file)}": it is no map`);
@@ -154,6 +157,6 @@ export function readKubeconfig(io: ProgramIo, explicit: string, toWrite = false)
         ? listed.split(":").filter((one) => one !== "")
         : [posix.join(io.env["HOME"] ?? "/root", ".kube/config")];
   const shown = new Map(typed.map((name) => [io.path(name), name]));
-  if (explicit !== "" && !toWrite && !existsSync(io.path(explicit))) throw new KubectlError(`stat ${explicit}: no such file or directory`);
+  if (explicit !== "" && !toWrite && !existsSync(io.path(explicit))) throw new KubectlError(`stat ${explicit}: ${whyAbsent(io, explicit).toLowerCase()}`);
   return new Kubeconfig([...shown.keys()], shown);
 }

@@ -7,6 +7,7 @@ import { KubectlError } from "../failures.ts";
 import { type Json, textOf } from "../objects/json.ts";
 import type { Kubeconfig, Named } from "./kubeconfig.ts";
 import { readFileSync } from "../../../ground/platform/rights/fs.ts";
+import { unreadWords } from "../../../ground/platform/system-words.ts";
 
 export interface Target {
   /** without a slash at the end */
@@ -86,13 +87,7 @@ function readCredential(real: string, shown: string, what: string): Buffer {
   try {
     return readFileSync(real);
   } catch (error) {
-    const why =
-      (error as NodeJS.ErrnoException).code === "ENOENT"
-        ? "no such file or directory"
-        : (error as NodeJS.ErrnoException).code === "EACCES"
-          ? "permission denied"
-          : (error as Error).message;
-    throw invalid(`unable to read ${what} ${shown} due to open ${shown}: ${why}`);
+    throw invalid(`unable to read ${what} ${shown} due to ${unreadWords(shown, error)}`);
   }
 }
 

@@ -8,6 +8,7 @@ import type { Session } from "../session.ts";
 import { isObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
 import { readdirSync, statSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProgramOutput } from "../../program.ts";
+import { goError } from "../../../ground/platform/system-words.ts";
 
 export interface Manifest {
   /** as kubectl names it: the path as typed, "STDIN" */
@@ -25,7 +26,7 @@ function filesOf(session: Session, name: string, recursive: boolean): string[] {
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "ENOENT" || code === "ENOTDIR") throw new KubectlError(`the path ${JSON.stringify(name)} does not exist`);
-    throw new KubectlError(`the path ${JSON.stringify(name)} cannot be accessed: ${(error as Error).message}`);
+    throw new KubectlError(`the path ${JSON.stringify(name)} cannot be accessed: stat ${name}: ${goError(error)}`);
   }
   if (!folder) return [name];
   const found: string[] = [];

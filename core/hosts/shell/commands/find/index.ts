@@ -1,7 +1,7 @@
 /** find: files by name, age, size and kind, and what is to be done with them; clean-ups of old backups are made of it. */
 import { quote } from "../../language/quote.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { ownStat, statOf, whyAbsent } from "../own-path.ts";
+import { ownStat, statOf } from "../own-path.ts";
 import { agreed } from "../targets.ts";
 import { type Actions, type Expression, FindError, readExpression } from "./expression.ts";
 import { type Found, listed } from "./file.ts";
@@ -9,6 +9,7 @@ import { formatted } from "./format.ts";
 import { Accounts } from "../../accounts.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
 import type { FileInfo } from "../../host-file-system.ts";
+import { whyAbsent } from "../../../../programs/why-absent.ts";
 
 /** Most arguments of one command of `-exec ... +`. */
 const GATHERED_MAX = 5000;

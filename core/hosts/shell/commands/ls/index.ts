@@ -2,12 +2,13 @@
 import { textWidth } from "../../editor/width.ts";
 import type { Commands } from "../command.ts";
 import { namePattern } from "../../../../programs/text/patterns.ts";
-import { isFolder, whyAbsent } from "../own-path.ts";
+import { isFolder } from "../own-path.ts";
 import { type Tool, tool } from "../tool.ts";
 import { type Entry, entryOf, ordered } from "./entry.ts";
 import { blocksOf, longList, sizeText } from "./long.ts";
 import { quoted } from "../quoted.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
+import { whyAbsent } from "../../../../programs/why-absent.ts";
 
 const SPEC =
   "a,all A,almost-all B,ignore-backups C c color:: d,directory F,classify:: f full-time G,no-group g h,human-readable si H I,ignore: hide: i,inode k,kibibytes " +
