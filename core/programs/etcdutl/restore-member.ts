@@ -22,7 +22,8 @@ import { Wal } from "../../etcd/wal/wal.ts";
 import { readKeys } from "./snapshot-keys.ts";
 
 export const DIGEST_BYTES = 32;
-const COPY_BYTES = 1024 * 1024;
+/** Larger writes are quicker only where memory is at hand: on a virtual machine every other restore took twice as long with them. */
+const COPY_BYTES = 256 * 1024;
 /** Handed to the disk before the next so many come. */
 const SYNC_BYTES = 16 * 1024 * 1024;
 
