@@ -22,7 +22,7 @@ import { Wal } from "../../etcd/wal/wal.ts";
 import { readKeys } from "./snapshot-keys.ts";
 
 export const DIGEST_BYTES = 32;
-/** Larger writes are quicker only where memory is at hand: on a virtual machine every other restore took twice as long with them. */
+/** With a megabyte the best restores were a tenth quicker, and many others a half slower. */
 const COPY_BYTES = 256 * 1024;
 /** Handed to the disk before the next so many come. */
 const SYNC_BYTES = 16 * 1024 * 1024;
