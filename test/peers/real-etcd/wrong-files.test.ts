@@ -38,7 +38,9 @@ describe.skipIf(!isBuilt(release))(`wrong files for snapshots, beside etcd ${rel
     const env = { PATH: `${dirname(program)}:${process.env.PATH}`, ETCDCTL_ENDPOINTS: cluster.endpoints[0] };
     const { code, stderr } = await outcomeOf("sh", ["-c", `${FILES}; ${line}`], { cwd, env });
     const files = readdirSync(cwd, { recursive: true, withFileTypes: true }).map((one) => `${one.name}${one.isSymbolicLink() ? "@" : ""}`);
-    return { code, error: /^Error: .*/m.exec(stderr)?.[0], files: files.sort(), older: readFileSync(join(cwd, "backups/old.db"), "latin1") };
+    // on ext4 etcd can seek in a folder and fails to read it; on tmpfs the seek fails
+    const error = /^Error: .*/m.exec(stderr)?.[0].replace("seek backups: invalid argument", "read backups: is a directory");
+    return { code, error, files: files.sort(), older: readFileSync(join(cwd, "backups/old.db"), "latin1") };
   }
 
   it.each(LINES)("%s", async (line) => {
