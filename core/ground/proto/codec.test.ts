@@ -103,7 +103,9 @@ function withoutDefaults(codec: Codec<unknown>, plain: Record<string, unknown>, 
       for (const item of field.repeated ? (value as object[]) : [value as object])
         withoutDefaults(field.message!(), item as Record<string, unknown>, type.fields[field.name]!.resolvedType as protobuf.Type);
     } else if (!field.repeated && !field.optional && !type.fields[field.name]!.required) {
-      if (value === "0" || value === 0 || value === false || value === "" || (Buffer.isBuffer(value) && value.length === 0)) delete plain[field.name];
+      // 64-bit integers are strings here
+      const empty = field.kind === "string" ? "" : "0";
+      if (value === empty || value === 0 || value === false || (Buffer.isBuffer(value) && value.length === 0)) delete plain[field.name];
     }
   }
   return plain;
