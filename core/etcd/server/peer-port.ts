@@ -94,6 +94,7 @@ export class PeerPort {
     for (const server of this.servers) server.close();
     for (const gate of this.gates) gate.close();
     for (const socket of this.sockets) socket.destroy();
+    this.http.close();
   }
 
   private gate(info: TlsInfo, addressBook: HostAddressBook, log: Log): TlsGate {

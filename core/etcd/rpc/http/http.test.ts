@@ -1,7 +1,7 @@
 /** HTTP/1.1 on a client port: probes, version, metrics, CORS, the Host whitelist, and the gateway's shapes. */
-import { request as httpRequest } from "node:http";
+import { request as httpRequest, Server } from "node:http";
 import { gunzipSync } from "node:zlib";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Client, connect } from "../../client/index.ts";
 import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
 import { Profile } from "../../../ground/proto/gen/profile.ts";
@@ -191,6 +191,17 @@ describe("ports of their own", () => {
     const client = new Client(connect(url("", 0)));
     expect((await client.status()).version).toBe("3.6.14");
     client.close();
+  });
+
+  it("node's servers end with them: their timers would keep all that they served", async () => {
+    const [told, ended] = [vi.spyOn(Server.prototype, "emit"), vi.spyOn(Server.prototype, "close")];
+    onTestFinished(() => void vi.restoreAllMocks());
+    await start({ listenMetricsUrls: ["http://127.0.0.1:0"] });
+    const begun = told.mock.contexts.filter((_, at) => told.mock.calls[at]![0] === "listening");
+    expect(begun.length).toBeGreaterThan(0);
+    await get("/version");
+    await service.close();
+    await expect.poll(() => begun.filter((one) => !ended.mock.contexts.includes(one)).length).toBe(0);
   });
 
   it("a port that is taken is an error, and nothing stays open", async () => {

@@ -104,7 +104,10 @@ export class Http1Server {
   /** @param socket plain, TLS, or a connection in memory */
   accept(socket: Duplex): void {
     this.sockets.add(socket);
-    socket.once("close", () => this.sockets.delete(socket));
+    socket.once("close", () => {
+      this.sockets.delete(socket);
+      this.endWithLast();
+    });
     this.server.emit("connection", socket);
   }
 
@@ -123,6 +126,14 @@ export class Http1Server {
   close(): void {
     this.stopping.abort();
     for (const socket of this.sockets) (socket as Duplex & { destroySoon(): void }).destroySoon();
+    this.endWithLast();
+  }
+
+  /** Not before: node would cut off an answer that is complete and not yet sent. */
+  private endWithLast(): void {
+    if (!this.stopping.signal.aborted || this.sockets.size > 0) return;
+    this.server.close();
+    this.withoutUpgrades.close();
   }
 
   private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {
