@@ -302,6 +302,10 @@ export class LabHostMachine implements ShellHost {
     this.options.onChange();
   }
 
+  get closed(): boolean {
+    return this.closing.signal.aborted;
+  }
+
   /** Ends all but its member. Kubernetes' programs give back their leases at the end, and would wait in vain for an etcd that is gone. */
   async closeClients(graceMs: number): Promise<void> {
     this.closing.abort();

@@ -13,7 +13,7 @@ export async function turnStaticPod(host: ShellHost, pod: string, verb: PodVerb)
   const [manifest, parked] = [host.files.real(places.watched), host.files.real(places.parked)];
   if (verb !== "start" && existsSync(manifest)) {
     renameSync(manifest, parked);
-    if (!(await until(() => running(host, pod) === undefined))) return `${pod} still runs: see journalctl -u kubelet`;
+    if (!(await until(host, () => running(host, pod) === undefined))) return `${pod} still runs: see journalctl -u kubelet`;
   }
   if (verb === "stop") return undefined;
   if (!existsSync(manifest)) {
@@ -23,18 +23,18 @@ export async function turnStaticPod(host: ShellHost, pod: string, verb: PodVerb)
   return (await whenReady(host, pod)) ? undefined : `${pod} is not ready yet: see crictl ps -a and journalctl -u kubelet`;
 }
 
-/** @returns false when it takes too long */
+/** @returns false when it takes too long, or the host has gone meanwhile */
 export function whenReady(host: ShellHost, pod: string): Promise<boolean> {
-  return until(() => host.containers!.pods().some(({ name, ready }) => ready && name === running(host, pod)?.podName));
+  return until(host, () => host.containers!.pods().some(({ name, ready }) => ready && name === running(host, pod)?.podName));
 }
 
 const running = (host: ShellHost, pod: string): { readonly podName: string } | undefined =>
   host.containers!.containers().find((one) => one.name === pod && one.state === "running");
 
-async function until(holds: () => boolean): Promise<boolean> {
+async function until(host: ShellHost, holds: () => boolean): Promise<boolean> {
   const deadline = performance.now() + WAIT_MS;
   while (!holds()) {
-    if (performance.now() > deadline) return false;
+    if (host.off === true || host.closed === true || performance.now() > deadline) return false;
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
   return true;

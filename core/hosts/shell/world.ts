@@ -54,6 +54,8 @@ export interface ShellHost {
   readonly address: string;
   /** it is switched off: nothing runs there and nobody answers */
   readonly off?: boolean;
+  /** its lab closes, or has let it go: nothing will start there again */
+  readonly closed?: boolean;
   /** wall ms: when the lab was opened, or the host was switched on again */
   readonly bootedAt: number;
   /** while it reboots: resolves when it is back */

@@ -36,7 +36,8 @@ const timeout: ShellCommand = async (io) => {
   if (ms === 0 || over.signal.aborted) return running;
   if (options.has("v")) io.stderr.write(`timeout: sending signal ${signal} to command ‘${command[0]}’\n`);
   stop.abort(`SIG${signal}`);
-  const late = await Promise.race([running, pause(GRACE_MS, io.signal).then(() => 137)]);
+  await pause(GRACE_MS, AbortSignal.any([io.signal, over.signal]));
+  const late = over.signal.aborted ? await running : 137;
   return signal === "KILL" ? 137 : options.has("preserve-status") ? late : 124;
 };
 
