@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import type { ApiError } from "./api-error.ts";
@@ -37,6 +37,7 @@ beforeEach(async () => {
   maps = of("configmaps");
   await of("namespaces").writes.create("", { metadata: { name: "default" } }, context);
 });
+afterEach(() => api.close());
 
 const of = (plural: string, group = ""): Resource => api.named(group, plural)!;
 const map = (name: string, data: Record<string, string> = {}, labels?: Record<string, string>): Record<string, unknown> => ({

@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { ApiserverBatch, ApiserverRecord, RequestFact } from "../../ground/probe/apiserver-channel.ts";
@@ -74,6 +74,7 @@ beforeEach(async () => {
   maps = api.named("", "configmaps")!;
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, context);
 });
+afterEach(() => api.close());
 
 function records<K extends ApiserverRecord["kind"]>(kind: K): Extract<ApiserverRecord, { kind: K }>[] {
   clock.go(50);

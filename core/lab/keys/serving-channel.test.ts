@@ -12,11 +12,14 @@ const ERRORS = {
 type Member = keyof typeof ERRORS | "serves" | "slow" | "silent";
 const key = Buffer.from("a");
 const CALL = { timeoutMs: 5000 };
+const everyCall: CallOptions[] = [];
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-function answer(member: Member, at: number, { timeoutMs, signal }: CallOptions): Promise<unknown> {
+function answer(member: Member, at: number, options: CallOptions): Promise<unknown> {
+  const { timeoutMs, signal } = options;
+  everyCall.push(options);
   if (member === "serves") return Promise.resolve(`answer of ${at}`);
   if (member !== "silent" && member !== "slow") return Promise.reject(ERRORS[member]);
   return new Promise((resolve, reject) => {
@@ -39,8 +42,11 @@ function among(...members: Member[]) {
 async function outcome(call: Promise<unknown>): Promise<unknown> {
   const told = call.catch((error: Error) => error.message);
   await vi.advanceTimersByTimeAsync(CALL.timeoutMs);
-  // nothing goes on behind its back
-  expect(vi.getTimerCount()).toBe(0);
+  // nothing goes on behind its back; the timers are not counted, since all of this process are among them
+  const asked = everyCall.length;
+  await vi.advanceTimersByTimeAsync(10 * CALL.timeoutMs);
+  expect(everyCall).toHaveLength(asked);
+  expect(everyCall.filter(({ signal }) => !signal!.aborted)).toEqual([]);
   return told;
 }
 
