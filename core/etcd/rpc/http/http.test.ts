@@ -197,7 +197,7 @@ describe("ports of their own", () => {
     const [told, ended] = [vi.spyOn(Server.prototype, "emit"), vi.spyOn(Server.prototype, "close")];
     onTestFinished(() => void vi.restoreAllMocks());
     await start({ listenMetricsUrls: ["http://127.0.0.1:0"] });
-    const begun = told.mock.contexts.filter((_, at) => told.mock.calls[at]![0] === "listening");
+    const begun = told.mock.contexts.filter((_, at) => String(told.mock.calls[at]![0]) === "listening");
     expect(begun.length).toBeGreaterThan(0);
     await get("/version");
     await service.close();
