@@ -5,6 +5,7 @@
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Client, connectAll } from "../../core/etcd/client/index.ts";
 import { seededRandom } from "../../core/ground/platform/random.ts";
@@ -19,6 +20,9 @@ import { StormWatcher, wholeHistory } from "./storm/watchers.ts";
 const SECONDS = Number(process.env.LINEAR_SECONDS ?? 12);
 const SEED = Number(process.env.LINEAR_SEED ?? 1);
 const CLIENTS = 6;
+const DEEDS_MIN = 3;
+const WRITES_MIN = 100;
+const MORE_MS = 120_000;
 
 describe("a storm over three members", () => {
   let cluster: ClusterProcesses;
@@ -30,11 +34,14 @@ describe("a storm over three members", () => {
   it(`of ${SECONDS} s, seed ${SEED}: clients and watchers see one copy`, { timeout: 300_000 + SECONDS * 3000 }, async () => {
     await cluster.startNew([false, false, false]);
     const endpoints = cluster.endpoints;
-    const random = seededRandom(SEED);
-    const clients = new StormClients(endpoints, random, CLIENTS);
+    // the clients draw as often as they are answered: from one generator with them the seed would not decide the faults
+    const clients = new StormClients(endpoints, seededRandom(SEED + 1), CLIENTS);
     const watchers = endpoints.map((_, at) => new StormWatcher(endpoints, at));
-    const nemesis = new Nemesis(cluster, random);
-    await new Promise((resolve) => setTimeout(resolve, SECONDS * 1000));
+    const nemesis = new Nemesis(cluster, seededRandom(SEED));
+    const writes = (): number => clients.told.filter(({ wrote }) => wrote).length;
+    await sleep(SECONDS * 1000);
+    // on a busy machine it goes on until it has been a storm
+    for (const deadline = Date.now() + MORE_MS; (writes() < WRITES_MIN || nemesis.deeds.length < DEEDS_MIN) && Date.now() < deadline;) await sleep(100);
     await nemesis.stop();
     await clients.stop();
     await Promise.all(cluster.members.map((member) => member.healthy()));
@@ -64,8 +71,8 @@ describe("a storm over three members", () => {
     }
     expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
     // it was a storm
-    expect(nemesis.deeds.length).toBeGreaterThan(1);
-    expect(clients.told.filter(({ wrote }) => wrote).length).toBeGreaterThan(20);
+    expect(nemesis.deeds.length).toBeGreaterThanOrEqual(DEEDS_MIN);
+    expect(writes()).toBeGreaterThanOrEqual(WRITES_MIN);
     expect(Math.max(...watchers.map(({ progresses }) => progresses))).toBeGreaterThan(0);
   });
 });
