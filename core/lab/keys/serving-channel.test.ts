@@ -14,8 +14,17 @@ const key = Buffer.from("a");
 const CALL = { timeoutMs: 5000 };
 const everyCall: CallOptions[] = [];
 
-beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+// test files share a process: the timers of what another one has left running stay real, or they would be counted here
+beforeEach(() => {
+  const real = setTimeout;
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
+  const fake = setTimeout;
+  vi.stubGlobal("setTimeout", (...asked: Parameters<typeof setTimeout>) => {
+    const callers = new Error().stack!.split("\n").slice(2);
+    return (callers.some((line) => line.includes("serving-channel")) ? fake : real)(...asked);
+  });
+});
+afterEach(() => void vi.unstubAllGlobals().useRealTimers());
 
 function answer(member: Member, at: number, options: CallOptions): Promise<unknown> {
   const { timeoutMs, signal } = options;
@@ -42,10 +51,8 @@ function among(...members: Member[]) {
 async function outcome(call: Promise<unknown>): Promise<unknown> {
   const told = call.catch((error: Error) => error.message);
   await vi.advanceTimersByTimeAsync(CALL.timeoutMs);
-  // nothing goes on behind its back; the timers are not counted, since all of this process are among them
-  const asked = everyCall.length;
-  await vi.advanceTimersByTimeAsync(10 * CALL.timeoutMs);
-  expect(everyCall).toHaveLength(asked);
+  // nothing goes on behind its back
+  expect(vi.getTimerCount()).toBe(0);
   expect(everyCall.filter(({ signal }) => !signal!.aborted)).toEqual([]);
   return told;
 }
