@@ -6,7 +6,7 @@ const HEADERS_TIMEOUT_MS = 300_000;
 
 export function handedServer(options: ServerOptions, serve: RequestListener): Server {
   const server = createServer({ headersTimeout: HEADERS_TIMEOUT_MS, requestTimeout: 0, ...options }, serve);
-  // node keeps no time limit of a connection until it has heard this; its timer holds no process alive, but the server until `close`
+  // node keeps no time limit of a connection until it has heard this. Its timer holds no process alive, but it runs until the server is closed
   server.emit("listening");
   return server;
 }
