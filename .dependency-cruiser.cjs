@@ -42,7 +42,7 @@ const may = {
   "etcd/client": ["ground/h2", "ground/tls", "ground/platform", "ground/proto"],
   "etcd/grpc-proxy": ["etcd/client", "etcd/rpc", "etcd/server", "ground/tls", "ground/platform", "ground/proto"],
   // the words that a lab and the programs it starts have in common
-  programs: ["ground/platform", "ground/probe"],
+  programs: ["ground/platform", "ground/probe", "ground/proto"],
   "programs/etcd": [
     "etcd/grpc-proxy",
     "ground/tls",
@@ -101,7 +101,7 @@ const may = {
   // of the server its label selectors, by which -l picks among files
   "programs/kubectl": ["kubernetes/schema", "kubernetes/server", "ground/platform", "ground/tls", "programs"],
   "programs/openssl": ["ground/platform", "ground/tls", "programs"],
-  "programs/cfssl": ["ground/platform", "ground/tls", "ground/proto", "programs"],
+  "programs/cfssl": ["ground/platform", "ground/tls", "programs"],
   "programs/bbolt": ["etcd/bbolt", "ground/platform", "programs"],
   "programs/etcd-dump": ["etcd/wal", "etcd/snap", "etcd/bbolt", "etcd/mvcc", "etcd/server", "ground/proto", "ground/platform", "programs", "programs/bbolt"],
   "programs/awk": ["ground/platform", "ground/expressions", "programs/text", "programs"],

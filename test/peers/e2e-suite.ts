@@ -7,7 +7,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, renameSync, statSync } from
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { cache } from "./real-etcd/releases.ts";
+import { cache } from "./go-programs.ts";
 
 const GOPATH = "/usr/share/gocode";
 const SOURCE = join(GOPATH, "src/go.etcd.io/etcd");

@@ -2,9 +2,11 @@
  * Pages about certificates, typed on a host as they stand there: etcd's "Generate self-signed certificates" and Kubernetes' "Generate
  * Certificates Manually". Only what they leave to the reader is filled in: names in angle brackets, and files that they show.
  */
+import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
+import { PURPOSE } from "../../core/ground/tls/chain-problem.ts";
 import { hasOpenssl, needsOpenssl, openssl } from "../../core/ground/tls/testing/authority.ts";
 import { labPrograms } from "../../core/hosts/shell/programs.ts";
 import { ShellSession } from "../../core/hosts/shell/shell-session.ts";
@@ -136,13 +138,22 @@ describe("pages about certificates", () => {
       expect(openssl("verify", ...how, "-CAfile", file(ca), "-purpose", purpose, file(name)), name).toContain("OK");
   }
 
+  /** Unedited, both pages give the server its authority's subject. So it is with the real cfssl: Go trusts that, and OpenSSL does not. */
+  function judgedAsNamesake(file: (name: string) => string): void {
+    const [server, authority] = ["server.pem", "ca.pem"].map((name) => new X509Certificate(readFileSync(file(name))));
+    expect(server!.verify(authority!.publicKey)).toBe(true);
+    expect(server!.keyUsage).toContain(PURPOSE.server);
+    if (hasOpenssl) expect(() => openssl("verify", "-CAfile", file("ca.pem"), file("server.pem"))).toThrow("self-signed certificate");
+  }
+
   it(`etcd, Generate self-signed certificates (${needsOpenssl}, to judge them)`, async () => {
     const { out, err, file } = await typed(ETCD, "cfssl");
     expect(err).toMatch(/\[INFO\] signed certificate with serial number \d+\n/);
     expect(out).toContain("Issuer: C = US, ST = CA, L = San Francisco, CN = example.net");
     expect((statSync(file("ca-key.pem")).mode & 0o777).toString(8)).toBe("600");
     expect(readFileSync(file("server.csr"), "utf8")).toContain("BEGIN CERTIFICATE REQUEST");
-    judged(file, "ca.pem", { "server.pem": "sslserver", "member1.pem": "sslclient", "client.pem": "sslclient" }, "-x509_strict");
+    judged(file, "ca.pem", { "member1.pem": "sslclient", "client.pem": "sslclient" }, "-x509_strict");
+    judgedAsNamesake(file);
   });
 
   it("Kubernetes, Generate Certificates Manually: openssl", async () => {
@@ -169,6 +180,6 @@ describe("pages about certificates", () => {
   it("Kubernetes, Generate Certificates Manually: cfssl", async () => {
     const { out, file } = await typed(KUBERNETES_CFSSL, "cert");
     expect(out).toContain('"common_name": "kubernetes"');
-    judged(file, "ca.pem", { "server.pem": "sslserver" }, "-x509_strict");
+    judgedAsNamesake(file);
   });
 });

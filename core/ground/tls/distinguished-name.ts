@@ -55,14 +55,14 @@ const FIXED: Readonly<Record<string, number>> = {
 };
 
 /**
- * @param text what other values are: OpenSSL always writes UTF-8, Go only where a value has more than printable letters. In its canonical
+ * @param text OpenSSL writes UTF-8 where the kind is not fixed, Go wherever a value has more than printable letters. In its canonical
  * form, by which names are compared, all is UTF-8.
  */
 export function derName(parts: readonly NamePart[], text: "utf8" | "printable" | "canonical" = "utf8"): Buffer {
   const sets: Buffer[][] = [];
   for (const { type, value, joined = false } of parts) {
-    const free = text === "printable" && /^[A-Za-z0-9 '()+,\-./:=?]*$/.test(value) ? TAG.printableString : TAG.utf8String;
-    const kind = text === "canonical" ? TAG.utf8String : (FIXED[type] ?? free);
+    const isPrintable = text === "printable" && /^[A-Za-z0-9 '()+,\-./:=?]*$/.test(value);
+    const kind = isPrintable ? TAG.printableString : ((text === "utf8" ? FIXED[type] : undefined) ?? TAG.utf8String);
     const attribute = der(TAG.sequence, derOid(type), der(kind, Buffer.from(value)));
     if (joined) sets.at(-1)?.push(attribute);
     else sets.push([attribute]);

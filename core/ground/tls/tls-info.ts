@@ -91,11 +91,14 @@ export interface KeyPair {
  * @throws TlsError
  */
 export function readPair(certFile: string, keyFile: string, read: (name: string) => Buffer = readTlsFile, known?: KeyPair): KeyPair {
-  const pair = { cert: read(certFile), key: read(keyFile) };
+  const pair = { cert: read(certFile), key: withUsualLabel(read(keyFile)) };
   if (known?.cert.equals(pair.cert) === true && known.key.equals(pair.key)) return known;
   checkPair(pair);
   return pair;
 }
+
+/** Go takes a key under any label that ends in PRIVATE KEY, and cfssl has made up one that OpenSSL does not know. */
+const withUsualLabel = (key: Buffer): Buffer => Buffer.from(key.toString("latin1").replaceAll(" Ed25519 PRIVATE KEY-----", " PRIVATE KEY-----"), "latin1");
 
 function labels(pem: Buffer): string[] {
   return [...pem.toString("latin1").matchAll(/-----BEGIN ([A-Z0-9 ]+)-----/g)].map((match) => match[1]!);

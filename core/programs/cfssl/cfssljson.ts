@@ -1,16 +1,17 @@
 /** cfssljson: the files that are in what cfssl prints. */
-import type { Program, ProgramIo } from "../program.ts";
-import { parseJson, readInput } from "./files.ts";
-import { CfsslError, readFlags } from "./flags.ts";
-import { VERSION } from "./index.ts";
 import { writeFileSync } from "../../ground/platform/rights/fs.ts";
 import { goError } from "../../ground/platform/system-words.ts";
+import { UnmarshalError, any, bool, mapOf, sliceOf, string, struct, unmarshal } from "../go/unmarshal.ts";
+import type { Program, ProgramIo } from "../program.ts";
+import { finish, readInput } from "./call.ts";
+import { VERSION } from "./defaults.ts";
+import { CfsslError } from "./errors.ts";
+import { readFlags } from "./flags.ts";
 
-interface Answer {
-  readonly success?: boolean;
-  readonly result?: Readonly<Record<string, string>>;
-  readonly errors?: readonly { readonly message: string }[];
-}
+const USAGE = "Usage of cfssljson: cfssl ... | cfssljson [-bare] [-stdout] [-f FILE] NAME";
+
+/** The answer of cfssl's server. */
+const RESPONSE = struct("main.Response", { success: bool, result: mapOf(any), errors: sliceOf(struct("main.ResponseMessage", { message: string })) });
 
 /** Names of a part, the older one second; the end of its file's name, and the file's mode. */
 const PARTS = [
@@ -19,43 +20,20 @@ const PARTS = [
   ["csr", "certificate_request", ".csr", 0o644],
 ] as const;
 
-/** @param bare the parts are not wrapped in the answer of cfssl's server */
-async function partsIn(io: ProgramIo, file: string, bare: boolean): Promise<Readonly<Record<string, string>>> {
-  let answer: Answer & Readonly<Record<string, string>>;
+/** @param bare the parts are not wrapped in a server's answer */
+async function partsIn(io: ProgramIo, file: string, bare: boolean): Promise<ReadonlyMap<string, unknown>> {
+  const text = await readInput(io, file).catch((error: Error) => {
+    throw new CfsslError(`Failed to read input: ${error.message}`);
+  });
   try {
-    answer = parseJson(await readInput(io, file)) as Answer & Readonly<Record<string, string>>;
+    if (bare) return unmarshal(text, mapOf(any));
+    const { success, result, errors } = unmarshal(text, RESPONSE);
+    if (!success) throw new CfsslError(["Request failed:", ...errors.map(({ message }) => `\t${message}`)].join("\n"));
+    return result;
   } catch (error) {
-    const { message } = error as Error;
-    throw new CfsslError(`Failed to ${message.startsWith("open ") ? "read" : "parse"} input: ${message}`);
+    throw error instanceof UnmarshalError ? new CfsslError(`Failed to parse input: ${error.message}`) : error;
   }
-  if (bare) return answer;
-  if (answer.success !== true) throw new CfsslError(["Request failed:", ...(answer.errors ?? []).map(({ message }) => `\t${message}`)].join("\n"));
-  return answer.result ?? {};
 }
-
-export const cfssljson: Program = async (io) => {
-  try {
-    const flags = readFlags(io.argv, ["f"], ["bare", "stdout", "version"]);
-    if (flags.has("version")) {
-      io.stdout.write(VERSION);
-      return 0;
-    }
-    const [name = "cert"] = flags.args;
-    const parts = await partsIn(io, flags.value("f") || "-", flags.has("bare"));
-    for (const [part, older, end, mode] of PARTS) {
-      const text = parts[part] ?? parts[older] ?? "";
-      if (text === "") continue;
-      if (flags.has("stdout")) io.stdout.write(`${text}\n`);
-      else save(io, name + end, text, mode);
-    }
-    return 0;
-  } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (!(error instanceof CfsslError) && code === undefined) throw error;
-    io.stderr.write(`${(error as Error).message}\n`);
-    return error instanceof CfsslError ? error.exitCode : 1;
-  }
-};
 
 function save(io: ProgramIo, name: string, text: string, mode: number): void {
   try {
@@ -64,3 +42,18 @@ function save(io: ProgramIo, name: string, text: string, mode: number): void {
     throw new CfsslError(`open ${name}: ${goError(error)}`);
   }
 }
+
+export const cfssljson: Program = (io) =>
+  finish(io, async () => {
+    const flags = readFlags(io.argv, { f: "text", bare: "switch", stdout: "switch", version: "switch" }, USAGE);
+    if (flags.has("version")) return io.stdout.write(VERSION);
+    const [name = "cert"] = flags.args;
+    const parts = await partsIn(io, flags.value("f") || "-", flags.has("bare"));
+    for (const [part, older, end, mode] of PARTS) {
+      const text = parts.get(part) ?? parts.get(older) ?? "";
+      if (typeof text !== "string") throw new CfsslError(`Failed to parse input: "${part}" is no text`);
+      if (text === "") continue;
+      if (flags.has("stdout")) io.stdout.write(`${text}\n`);
+      else save(io, name + end, text, mode);
+    }
+  });

@@ -1,6 +1,7 @@
-/** cfssl print-defaults: texts to begin with. */
-import type { ProgramIo } from "../program.ts";
-import { CfsslError } from "./flags.ts";
+/** Texts that are always the same: the version, and those of `cfssl print-defaults` to begin with. */
+import { type Call, tooFewArguments } from "./call.ts";
+
+export const VERSION = "Version: 1.6.5\nRuntime: a part of it, by Quorum Lab\n";
 
 const profile = (purpose: string): object => ({ expiry: "8760h", usages: ["signing", "key encipherment", purpose] });
 
@@ -14,9 +15,10 @@ const DEFAULTS: Readonly<Record<string, object>> = {
   },
 };
 
-export function printDefaults(io: ProgramIo, [kind]: readonly string[]): Promise<number> {
-  if (kind === undefined) throw new CfsslError("not enough arguments are supplied --- please refer to the usage");
-  const text = DEFAULTS[kind];
+export function printDefaults({ io, flags }: Call): void {
+  const [kind] = flags.args;
+  if (kind === undefined) throw tooFewArguments();
+  const text = Object.hasOwn(DEFAULTS, kind) ? DEFAULTS[kind] : undefined;
   io.stdout.write(
     text === undefined
       ? `Default configurations are available for:\n${Object.keys(DEFAULTS)
@@ -24,5 +26,4 @@ export function printDefaults(io: ProgramIo, [kind]: readonly string[]): Promise
           .join("")}`
       : `${JSON.stringify(text, undefined, 4)}\n\n`,
   );
-  return Promise.resolve(0);
 }

@@ -1,18 +1,8 @@
 /** Flags as Go's own library reads them: one dash or two, a value after a blank or an equals sign, and none after the first argument. */
+import { goQuote } from "../go/quote.ts";
+import { CfsslError } from "./errors.ts";
 
-/** Something that cfssl refuses, with the text that it prints. */
-export class CfsslError extends Error {
-  override readonly name = "CfsslError";
-  constructor(
-    message: string,
-    readonly exitCode = 1,
-  ) {
-    super(message);
-  }
-}
-
-/** As cfssl prints what went wrong in a certificate, a key or a policy. */
-export const numbered = (code: number, message: string): CfsslError => new CfsslError(JSON.stringify({ code, message }));
+export type FlagKinds = Readonly<Record<string, "text" | "number" | "switch">>;
 
 export interface Flags {
   has(name: string): boolean;
@@ -21,24 +11,26 @@ export interface Flags {
   readonly args: readonly string[];
 }
 
-/** @throws CfsslError in Go's words */
-export function readFlags(argv: readonly string[], valued: readonly string[], plain: readonly string[]): Flags {
+const YES = ["1", "t", "T", "true", "TRUE", "True"];
+const NO = ["0", "f", "F", "false", "FALSE", "False"];
+
+/** @param usage follows a complaint, and answers -h. @throws CfsslError in Go's words */
+export function readFlags(argv: readonly string[], kinds: FlagKinds, usage: string): Flags {
+  const misused = (why: string): CfsslError => new CfsslError(`${why}\n${usage}`, 2);
   const given = new Map<string, string>();
-  let at = 0;
-  for (; at < argv.length; at++) {
-    const word = argv[at]!;
-    if (word === "--") {
-      at++;
-      break;
-    }
-    const [, name = "", inline] = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
-    if (name === "") break;
-    if (plain.includes(name)) given.set(name, inline ?? "true");
-    else if (valued.includes(name)) {
-      const value = inline ?? argv[++at];
-      if (value === undefined) throw new CfsslError(`flag needs an argument: -${name}`, 2);
-      given.set(name, value);
-    } else throw new CfsslError(`flag provided but not defined: -${name}`, 2);
+  const args = [...argv];
+  while (/^-./s.test(args[0] ?? "")) {
+    const word = args.shift()!;
+    if (word === "--") break;
+    const [, name, inline] = /^--?([^=-][^=]*)(?:=(.*))?$/s.exec(word) ?? [];
+    if (name === undefined) throw misused(`bad flag syntax: ${word}`);
+    if (name === "h" || name === "help") throw new CfsslError(usage, 0);
+    if (!Object.hasOwn(kinds, name)) throw misused(`flag provided but not defined: -${name}`);
+    const value = inline ?? (kinds[name] === "switch" ? "true" : args.shift());
+    if (value === undefined) throw misused(`flag needs an argument: -${name}`);
+    if (kinds[name] === "switch" && ![...YES, ...NO].includes(value)) throw misused(`invalid boolean value ${goQuote(value)} for -${name}: parse error`);
+    if (kinds[name] === "number" && !/^[+-]?\d+$/.test(value)) throw misused(`invalid value ${goQuote(value)} for flag -${name}: parse error`);
+    given.set(name, value);
   }
-  return { has: (name) => /^(1|t|true)$/i.test(given.get(name) ?? ""), value: (name) => given.get(name) ?? "", args: argv.slice(at) };
+  return { has: (name) => YES.includes(given.get(name) ?? ""), value: (name) => given.get(name) ?? "", args };
 }

@@ -1,109 +1,124 @@
 /** The JSON in which people tell cfssl whom a certificate is for, and the key and the signing request that are made of it. */
-import { type KeyObject, createPublicKey, generateKeyPair } from "node:crypto";
-import { isIP } from "node:net";
-import { promisify } from "node:util";
-import { rsaKey } from "../../ground/tls/rsa-key.ts";
-import { der } from "../../ground/tls/der.ts";
-import { type NamePart, attributeType, derName } from "../../ground/tls/distinguished-name.ts";
-import { type Extension, alternativeNames } from "../../ground/tls/extensions.ts";
-import { generalName, pem } from "../../ground/tls/self-signed.ts";
-import { type Digest, signRequest, signerOf } from "../../ground/tls/signed.ts";
-import { type CfsslError, numbered } from "./flags.ts";
-import type { Log } from "./files.ts";
+import { type KeyObject, type X509Certificate, createPublicKey } from "node:crypto";
+import { partsOf } from "../../ground/tls/certificate-parts.ts";
+import { type NamePart, attributeType, readName } from "../../ground/tls/distinguished-name.ts";
+import { basicConstraints } from "../../ground/tls/extensions.ts";
+import { pem } from "../../ground/tls/self-signed.ts";
+import { signRequest } from "../../ground/tls/signed.ts";
+import { type ValueOf, any, bool, int, mapOf, pointerTo, sliceOf, string, struct, unmarshal } from "../go/unmarshal.ts";
+import { type Call, type Log, readInput } from "./call.ts";
+import { constraintsIn } from "./certificate.ts";
+import { CfsslError, notHere, numbered } from "./errors.ts";
+import { keyText, newKey, signerBySize } from "./keys.ts";
+import { hostText, hostsExtension, hostsIn, hostsOf, subjectOf, valuesOf } from "./names.ts";
 
-const generate = promisify(generateKeyPair);
+const FIELDS = ["C", "ST", "L", "O", "OU"] as const;
 
-type SubjectField = "C" | "O" | "OU" | "L" | "ST";
+const NAME = struct("csr.Name", { C: string, ST: string, L: string, O: string, OU: string, E: string, OID: mapOf(string) });
+const WHO = { CN: string, names: sliceOf(NAME), serialnumber: string };
 
-export interface CertificateRequest {
-  readonly CN?: string;
-  readonly names?: readonly Readonly<Partial<Record<SubjectField, string>>>[];
-  readonly hosts?: readonly string[];
-  readonly key?: { readonly algo: string; readonly size: number };
-  readonly ca?: { readonly expiry?: string; readonly pathlen?: number; readonly pathlenzero?: boolean };
+/** Of `cfssl sign CSR SUBJECT`. */
+export const SUBJECT = struct("signer.Subject", WHO);
+
+const REQUEST = struct("csr.CertificateRequest", {
+  ...WHO,
+  hosts: sliceOf(string),
+  key: struct("csr.KeyRequest", { algo: { ...string, zero: "ecdsa" }, size: { ...int, zero: 256 } }),
+  ca: pointerTo(struct("csr.CAConfig", { pathlen: int, pathlenzero: bool, expiry: string, backdate: string })),
+  crl_url: string,
+  extensions: any,
+});
+
+export type Request = ValueOf<typeof REQUEST>;
+
+/** @throws UnmarshalError, CfsslError */
+export function requestOf(text: string): Request {
+  const request = unmarshal(text, REQUEST);
+  if (request.extensions !== undefined) throw notHere('"extensions"');
+  return request;
 }
 
-/** In this order, whatever that of the file is, and all values of one kind in one set. */
-const ORDER: readonly SubjectField[] = ["C", "ST", "L", "O", "OU"];
-
-export function subjectOf({ CN = "", names = [] }: CertificateRequest): Buffer {
-  const parts: NamePart[] = ORDER.flatMap((field) =>
-    names
-      .map((name) => name[field] ?? "")
-      .filter((value) => value !== "")
-      .map((value, at) => ({ type: attributeType(field)!, value, joined: at > 0 })),
-  );
-  return derName(CN === "" ? parts : [...parts, { type: attributeType("CN")!, value: CN }], "printable");
+/** Of a command whose one argument it is. */
+export async function givenRequest({ io, flags }: Call): Promise<Request> {
+  if (flags.args.length > 1) throw new CfsslError("only one argument is accepted, please check with usage");
+  return requestOf(await readInput(io, flags.args[0]));
 }
 
-/** Names, mail addresses, IP addresses, URIs: in the order in which Go writes them. */
-const KINDS = ["name", "mail", "address", "uri"] as const;
-
-function kindOf(host: string): (typeof KINDS)[number] {
-  if (isIP(host) !== 0) return "address";
-  if (/^[^\s@]+@[^\s@]+$/.test(host)) return "mail";
-  return /^(\/|[a-z][a-z0-9+.-]*:\/)/i.test(host) ? "uri" : "name";
+export function withHostname(request: Request, { flags }: Call): Request {
+  return flags.value("hostname") === "" ? request : { ...request, hosts: flags.value("hostname").split(",") };
 }
 
-export function hostsExtension(hosts: readonly string[]): Extension[] {
-  const tags = { mail: 0x81, name: 0x82, uri: 0x86 };
-  const names = KINDS.flatMap((kind) =>
-    hosts.filter((host) => kindOf(host) === kind).map((host) => (kind === "address" ? generalName(host) : der(tags[kind], Buffer.from(host)))),
-  );
-  return names.length === 0 ? [] : [alternativeNames(names)];
+/** What would make such a certificate again. */
+export function requestFor(certificate: X509Certificate): Request {
+  const { subject, extensions } = partsOf(certificate);
+  const parts = readName(subject);
+  const { isAuthority, pathLength } = constraintsIn(extensions);
+  const expiry = `${Date.parse(certificate.validTo) - Date.parse(certificate.validFrom)}ms`;
+  return {
+    ...REQUEST.zero,
+    CN: valuesOf(parts, "CN").join(""),
+    serialnumber: valuesOf(parts, "serialNumber").join(""),
+    names: FIELDS.flatMap((field) => valuesOf(parts, field).map((value) => ({ ...NAME.zero, [field]: value }))),
+    hosts: hostsIn(extensions).map(hostText),
+    ca: isAuthority ? { expiry, backdate: "", pathlen: pathLength ?? 0, pathlenzero: pathLength === 0 } : undefined,
+  };
 }
 
-const CURVES: Readonly<Record<number, string>> = { 256: "P-256", 384: "P-384", 521: "P-521" };
-const refuse = (message: string): CfsslError => numbered(2400, message);
-
-async function newKey(algo: string, size: number): Promise<KeyObject> {
-  if (algo === "rsa") {
-    if (size < 2048) throw refuse("RSA key is too weak");
-    if (size > 8192) throw refuse("RSA key size too large");
-    return rsaKey(size);
-  }
-  if (algo !== "ecdsa") throw refuse("invalid algorithm");
-  const namedCurve = CURVES[size];
-  if (namedCurve === undefined) throw refuse("invalid curve");
-  return (await generate("ec", { namedCurve })).privateKey;
+export function partsNamed({ CN, names, serialnumber }: ValueOf<typeof SUBJECT>): NamePart[] {
+  return [["CN", CN], ["serialNumber", serialnumber], ...names.flatMap((name) => FIELDS.map((field) => [field, name[field]]))]
+    .filter(([, value]) => value !== "")
+    .map(([field, value]) => ({ type: attributeType(field!)!, value: value! }));
 }
 
-/** The larger the key, the longer the digest that it signs. */
-export function digestFor(key: KeyObject): Digest {
-  const { modulusLength = 0, namedCurve = "" } = key.asymmetricKeyDetails ?? {};
-  if (modulusLength >= 4096 || namedCurve === "secp521r1") return "sha512";
-  return modulusLength >= 3072 || namedCurve === "secp384r1" ? "sha384" : "sha256";
+/** Attributes by their numbers, and mail addresses. */
+function furtherParts({ names }: Request): NamePart[] {
+  const parts = names.flatMap(({ OID, E }) => [...OID, ...(E === "" ? [] : [[attributeType("emailAddress")!, E] as const])]);
+  const odd = parts.flatMap(([type]) => type.split(".")).find((arc) => !/^\d+$/.test(arc));
+  if (odd !== undefined) throw new CfsslError(`invalid OID part ${odd}`);
+  return parts.map(([type, value]) => ({ type, value }));
 }
 
-function check({ CN = "", names = [] }: CertificateRequest): void {
-  const isNamed = CN !== "" || names.some((name) => Object.values(name).some((value) => value.trim() !== ""));
-  if (!isNamed) throw numbered(5300, "missing subject information");
-}
+export const pathLengthOf = (length: number, isZero: boolean): number | undefined => (length > 0 || (length === 0 && isZero) ? length : undefined);
 
-/** @param isAuthority that must have a name. @throws CfsslError */
-export async function keyFor(request: CertificateRequest, isAuthority: boolean, log: Log): Promise<KeyObject> {
-  log("INFO", "generate received request");
-  try {
-    if (isAuthority) check(request);
-  } catch (error) {
-    log("WARNING", `invalid request: ${(error as Error).message}`);
-    throw error;
-  }
-  log("INFO", "received CSR");
-  const { algo, size } = request.key ?? { algo: "ecdsa", size: 256 };
-  log("INFO", `generating key: ${algo}-${size}`);
-  return newKey(algo, size);
-}
+export const lacksSubject = ({ CN, names }: Request): boolean =>
+  CN === "" && (names.length === 0 || names.some((name) => FIELDS.every((field) => name[field].trim() === "")));
 
-/** @returns PEM */
-export function signedRequest(request: CertificateRequest, key: KeyObject, log: Log): string {
-  const asked = { subject: subjectOf(request), publicKey: createPublicKey(key), attributes: [], extensions: hostsExtension(request.hosts ?? []) };
-  const csr = pem("CERTIFICATE REQUEST", signRequest(asked, signerOf(key, digestFor(key))));
+/** @returns PEM. @throws CfsslError */
+export function signingRequestFor(request: Request, key: KeyObject, log: Log): string {
+  const subject = subjectOf(partsNamed(request), furtherParts(request));
+  const { ca } = request;
+  const extensions = [
+    ...hostsExtension(hostsOf(request.hosts)),
+    ...(ca === undefined ? [] : [basicConstraints(true, true, pathLengthOf(ca.pathlen, ca.pathlenzero))]),
+  ];
+  const csr = pem("CERTIFICATE REQUEST", signRequest({ subject, publicKey: createPublicKey(key), attributes: [], extensions }, signerBySize(key)));
   log("INFO", "encoded CSR");
   return csr;
 }
 
-/** PEM, in the form that each kind of key has for itself. */
-export function keyText(key: KeyObject): string {
-  return key.export({ type: key.asymmetricKeyType === "rsa" ? "pkcs1" : "sec1", format: "pem" }).toString();
+export interface NewKey {
+  readonly privateKey: KeyObject;
+  /** both PEM */
+  readonly key: string;
+  readonly csr: string;
+}
+
+/** @param problem why the request is refused. @throws CfsslError */
+export async function keyFor(request: Request, log: Log, problem?: CfsslError): Promise<NewKey> {
+  log("INFO", "generate received request");
+  if (problem !== undefined) {
+    log("WARNING", `invalid request: ${problem.message}`);
+    throw problem;
+  }
+  log("INFO", "received CSR");
+  const { algo, size } = request.key;
+  log("INFO", `generating key: ${algo}-${size}`);
+  const privateKey = await newKey(algo, size);
+  try {
+    return { privateKey, key: keyText(privateKey), csr: signingRequestFor(request, privateKey, log) };
+  } catch (error) {
+    if (!(error instanceof CfsslError)) throw error;
+    log("ERROR", `failed to generate a CSR: ${error.message}`);
+    throw numbered(9300, error.message);
+  }
 }

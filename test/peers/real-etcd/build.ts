@@ -1,13 +1,14 @@
-/** `npm run real-etcd`: builds what is not there yet of each pinned release, and etcd 3.4's end-to-end suite. Wants Go and its module proxy. */
+/** `npm run real-etcd`: builds what is not there yet of each pinned release, cfssl, and etcd 3.4's end-to-end suite. Wants Go and its module proxy. */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { SUITE_FROM, buildSuite } from "../e2e-suite.ts";
-import { type Release, isBuilt, pinnedReleases } from "./releases.ts";
+import { type GoPrograms, isBuilt, realCfssl } from "../go-programs.ts";
+import { pinnedReleases } from "./releases.ts";
 
 /** @returns why there are no programs, or undefined */
-function build(release: Release): string | undefined {
-  const { version, modules, folder } = release;
+function build(programs: GoPrograms): string | undefined {
+  const { modules, folder } = programs;
   mkdirSync(dirname(folder), { recursive: true });
   // a build that is cut short, or another one at the same time, leaves no half folder behind
   const unfinished = mkdtempSync(`${folder}.`);
@@ -19,19 +20,20 @@ function build(release: Release): string | undefined {
       stdio: ["ignore", "inherit", "inherit"],
     });
     if (error !== undefined) return error.message;
-    if (status !== 0) return `go build of etcd ${version} failed`;
-    renameSync(join(unfinished, "server"), join(unfinished, "etcd"));
-    if (!isBuilt(release)) renameSync(unfinished, folder);
+    if (status !== 0) return "go build failed";
+    // Go names a program after its package
+    if (existsSync(join(unfinished, "server"))) renameSync(join(unfinished, "server"), join(unfinished, "etcd"));
+    if (!isBuilt(programs)) renameSync(unfinished, folder);
     return undefined;
   } finally {
     rmSync(unfinished, { recursive: true, force: true });
   }
 }
 
-for (const release of pinnedReleases) {
-  const failure = isBuilt(release) ? undefined : build(release);
+for (const [name, programs] of [...pinnedReleases.map((release) => [`etcd ${release.version}`, release] as const), ["cfssl", realCfssl] as const]) {
+  const failure = isBuilt(programs) ? undefined : build(programs);
   if (failure !== undefined) process.exitCode = 1;
-  process.stdout.write(`etcd ${release.version}: ${failure ?? release.folder}\n`);
+  process.stdout.write(`${name}: ${failure ?? programs.folder}\n`);
 }
 
 const suite = await buildSuite().catch((error: Error) => {

@@ -1,37 +1,23 @@
-/**
- * Real etcd of today. Each folder here pins one release by its published Go modules; `npm run real-etcd` builds its programs and keeps
- * them in a cache folder of the user. Tests only look there: what is missing makes them skipped, by name.
- */
-import { createHash } from "node:crypto";
-import { existsSync, readFileSync, readdirSync } from "node:fs";
-import { homedir } from "node:os";
+/** Real etcd of today. Each folder here pins one release. */
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { type GoPrograms, pinnedIn } from "../go-programs.ts";
+
+export { isBuilt } from "../go-programs.ts";
 
 const here = fileURLToPath(new URL("./", import.meta.url));
-export const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), ".cache"), "quorum-lab", "real-etcd");
 
-export interface Release {
+export interface Release extends GoPrograms {
   /** "3.7.4" */
   readonly version: string;
-  /** of go.mod and go.sum */
-  readonly modules: string;
-  /** of its programs, whether they are built or not */
-  readonly folder: string;
   readonly etcd: string;
   readonly etcdctl: string;
   readonly etcdutl: string;
 }
 
 function pinned(version: string): Release {
-  const modules = join(here, version);
-  // other pins make other programs
-  const pins = createHash("sha256")
-    .update(readFileSync(join(modules, "go.mod")))
-    .update(readFileSync(join(modules, "go.sum")))
-    .digest("hex")
-    .slice(0, 8);
-  const folder = join(cache, `${version}-${pins}`);
+  const { modules, folder } = pinnedIn(join(here, version), version);
   return { version, modules, folder, etcd: join(folder, "etcd"), etcdctl: join(folder, "etcdctl"), etcdutl: join(folder, "etcdutl") };
 }
 
@@ -43,9 +29,6 @@ export const pinnedReleases: readonly Release[] = readdirSync(here, { withFileTy
 
 /** @param minor "3.6" */
 export const newestOf = (minor: string): Release => pinnedReleases.find(({ version }) => version.startsWith(`${minor}.`))!;
-
-/** A folder is complete as soon as it is there. */
-export const isBuilt = (release: Release): boolean => existsSync(release.folder);
 
 /** For the name of a test that is skipped. */
 export const needsRelease = (release: Release): string => `needs etcd ${release.version}: npm run real-etcd`;

@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import type { Verdict } from "../e2e-suite.ts";
-import { cache, newestOf } from "../real-etcd/releases.ts";
+import { cache } from "../go-programs.ts";
+import { newestOf } from "../real-etcd/releases.ts";
 
 export const SUITES = ["common", "e2e", "robustness"] as const;
 export type SuiteName = (typeof SUITES)[number];

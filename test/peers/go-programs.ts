@@ -1,0 +1,33 @@
+/**
+ * Real programs that are built from their published Go modules. A folder with go.mod and go.sum pins them; `npm run real-etcd` builds them and
+ * keeps them in a cache folder of the user. Tests only look there: what is missing makes them skipped, by name.
+ */
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { homedir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+export const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), ".cache"), "quorum-lab", "real-etcd");
+
+export interface GoPrograms {
+  /** the folder of go.mod and go.sum */
+  readonly modules: string;
+  /** of the programs, whether they are built or not */
+  readonly folder: string;
+}
+
+export function pinnedIn(modules: string, name: string): GoPrograms {
+  // other pins make other programs
+  const pins = createHash("sha256")
+    .update(readFileSync(join(modules, "go.mod")))
+    .update(readFileSync(join(modules, "go.sum")))
+    .digest("hex")
+    .slice(0, 8);
+  return { modules, folder: join(cache, `${name}-${pins}`) };
+}
+
+/** A folder is complete as soon as it is there. */
+export const isBuilt = ({ folder }: GoPrograms): boolean => existsSync(folder);
+
+export const realCfssl = pinnedIn(fileURLToPath(new URL("real-cfssl", import.meta.url)), "cfssl");
