@@ -10,6 +10,7 @@ import { dirname } from "node:path";
 import { unescape } from "node:querystring";
 import type { Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
+import { PURPOSE, certificatesIn, namesakeAuthority } from "../../ground/tls/chain-problem.ts";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { ContainerDesk, ContainerLogLine } from "../shell/containers.ts";
@@ -81,12 +82,15 @@ function askedBy({ url = "/" }: IncomingMessage): { readonly steps: readonly str
 
 export class KubeletServer {
   private readonly server: Server;
+  /** PEM */
+  private readonly authorities: Buffer | undefined;
   /** connections that speak another protocol, which the server knows no more */
   private readonly joined = new Set<Socket>();
 
   constructor(private readonly options: KubeletServerOptions) {
     const { address, book, clientCa, log, tree } = options;
     const ca = clientCa !== "" && existsSync(tree.real(clientCa)) ? readFileSync(tree.real(clientCa)) : undefined;
+    this.authorities = ca;
     this.server = createServer(
       { ...ownCertificate(options), ...(ca === undefined ? {} : { ca }), requestCert: true, rejectUnauthorized: false },
       (request, response) => this.answer(request, response),
@@ -105,6 +109,11 @@ export class KubeletServer {
     for (const socket of this.joined) socket.destroy();
   }
 
+  private trusts(request: IncomingMessage): boolean {
+    const socket = request.socket as TLSSocket;
+    return socket.authorized || namesakeAuthority(socket, certificatesIn(this.authorities), PURPOSE.client) !== undefined;
+  }
+
   /** The newest one first. @param name undefined: any of the pod */
   private found(namespace: string | undefined, pod: string | undefined, name: string | undefined): Container[] {
     return this.options.runtime.containers
@@ -118,7 +127,7 @@ export class KubeletServer {
     const refuse = (status: string): void => void socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
     socket.on("error", () => socket.destroy());
     const container = this.found(place[0], place[1], place[2])[0];
-    if (!(request.socket as TLSSocket).authorized) return refuse("401 Unauthorized");
+    if (!this.trusts(request)) return refuse("401 Unauthorized");
     if (!STREAMS.includes(what) || container === undefined) return refuse("404 Not Found");
     const { serveStream } = await import("./streams/index.ts");
     this.joined.add(socket.once("close", () => this.joined.delete(socket)));
@@ -129,7 +138,7 @@ export class KubeletServer {
     const { steps, query } = askedBy(request);
     const refuse = (code: number, text: string): void => void response.writeHead(code, { "Content-Type": "text/plain; charset=utf-8" }).end(text);
     const [what, namespace, pod, name] = steps;
-    if (!(request.socket as TLSSocket).authorized) refuse(401, "Unauthorized");
+    if (!this.trusts(request)) refuse(401, "Unauthorized");
     else if (what === "healthz") refuse(200, "ok");
     else if (what === "configz") response.writeHead(200, { "Content-Type": "application/json" }).end(JSON.stringify({ kubeletconfig: this.options.config }));
     else if (what !== "containerLogs") refuse(404, "404 page not found\n");

@@ -1,12 +1,13 @@
 /** The way of a cluster's own parts to an API server: JSON over HTTPS, and watches. What is refused, or not answered, is an ApiError. */
 import type { ClientRequest, IncomingMessage } from "node:http";
-import { Agent, request } from "node:https";
+import { type Agent, request } from "node:https";
 import { isIP } from "node:net";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { checkServerIdentity, createSecureContext } from "node:tls";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import { dialWords } from "../../ground/tls/dial-words.ts";
+import { HttpsAgent } from "../../ground/tls/https-agent.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { textAt } from "../server/kube-object.ts";
@@ -137,7 +138,8 @@ export class KubeClient {
   /** Keys are read once: node would do it for each connection, also for each try at a server that is down. */
   private agent(kind: "own" | "plain"): Agent {
     const { ca, cert, key } = this.access;
-    const agent = this.agents.get(kind) ?? new Agent({ keepAlive: true, secureContext: createSecureContext({ ca, ...(kind === "own" && { cert, key }) }) });
+    const agent =
+      this.agents.get(kind) ?? new HttpsAgent(ca, { keepAlive: true, secureContext: createSecureContext({ ca, ...(kind === "own" && { cert, key }) }) });
     this.agents.set(kind, agent);
     return agent;
   }

@@ -7,6 +7,7 @@ import { accepted, PROTOBUF } from "./request.ts";
 
 const plain: AuthenticationOptions = {
   authorities: new Set(["AA"]),
+  certificates: [],
   frontProxy: undefined,
   tokens: new Map([["sekret", { name: "jane", groups: ["devs"] }]]),
   accounts: undefined,

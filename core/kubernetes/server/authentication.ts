@@ -2,8 +2,10 @@
  * Who sent a request (apiserver pkg/authentication, in kube-apiserver's order): a front proxy that names him in headers, a client
  * certificate, a bearer token of the token file, of a service account or of a joining node; otherwise nobody in particular.
  */
+import type { X509Certificate } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import type { DetailedPeerCertificate, TLSSocket } from "node:tls";
+import { PURPOSE, namesakeAuthority } from "../../ground/tls/chain-problem.ts";
 import { internalError, unauthorized } from "./api-error.ts";
 import { ANONYMOUS, type Authorize, certificateUser, type User } from "./identity.ts";
 import { textAt } from "./kube-object.ts";
@@ -24,6 +26,8 @@ export interface AuthenticationOptions {
   /** SHA-256 of the authorities of --client-ca-file; empty: certificates are not looked at */
   readonly authorities: ReadonlySet<string>;
   readonly frontProxy: FrontProxy | undefined;
+  /** the authorities of both themselves */
+  readonly certificates: readonly X509Certificate[];
   /** --token-auth-file */
   readonly tokens: ReadonlyMap<string, User>;
   readonly accounts: ServiceAccountTokens | undefined;
@@ -114,7 +118,7 @@ export class Authentication {
       found = {
         subject: leaf.subject as unknown as Presented["subject"],
         fingerprint: leaf.fingerprint256,
-        authority: socket.authorized ? last.fingerprint256 : "",
+        authority: socket.authorized ? last.fingerprint256 : (namesakeAuthority(socket, this.options.certificates, PURPOSE.client)?.fingerprint256 ?? ""),
       };
     }
     this.presented.set(socket, found);

@@ -7,6 +7,7 @@ import { json } from "node:stream/consumers";
 import { checkServerIdentity } from "node:tls";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import { dialWords } from "../../ground/tls/dial-words.ts";
+import { HttpsAgent } from "../../ground/tls/https-agent.ts";
 import { type AdmissionWays, FURTHER_PLUGINS, USUAL_PLUGINS } from "../../kubernetes/server/admission/index.ts";
 import { FlagError, type FlagValues } from "./flags.ts";
 
@@ -51,6 +52,7 @@ export function webhookCaller(book: AddressBook): AdmissionWays["post"] {
         servername: isIP(hostname) === 0 ? hostname : "",
         checkServerIdentity: (_, certificate) => checkServerIdentity(hostname, certificate),
         ...(ca !== "" && { ca }),
+        agent: new HttpsAgent(ca),
         signal,
       });
       const [response] = (await once(sent.end(JSON.stringify(body)), "response")) as [IncomingMessage];

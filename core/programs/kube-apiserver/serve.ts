@@ -2,6 +2,7 @@
 import { randomUUID } from "node:crypto";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
+import { certificatesIn } from "../../ground/tls/chain-problem.ts";
 import { NODE_RULES } from "../../kubernetes/controllers/bootstrap-policy.ts";
 import { Controllers } from "../../kubernetes/controllers/index.ts";
 import { Api } from "../../kubernetes/server/api.ts";
@@ -77,6 +78,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   const accounts = settings.accounts === undefined ? undefined : new ServiceAccountTokens(settings.accounts, clock, randomUUID, find);
   const authentication = new Authentication({
     authorities: fingerprints(settings.clientCa),
+    certificates: [settings.clientCa, settings.frontProxyCa].flatMap(certificatesIn),
     frontProxy: settings.frontProxy,
     tokens: settings.tokens,
     accounts,

@@ -5,7 +5,7 @@
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { randomUUID } from "node:crypto";
 import { Agent as HttpAgent, request as httpRequest, type IncomingMessage } from "node:http";
-import { Agent, request as httpsRequest } from "node:https";
+import { request as httpsRequest } from "node:https";
 import { isIP } from "node:net";
 import { checkServerIdentity, type PeerCertificate } from "node:tls";
 import type { ProgramIo } from "../../program.ts";
@@ -14,6 +14,7 @@ import { isObject, type Json } from "../objects/json.ts";
 import { klogLine } from "./klog.ts";
 import type { Target } from "./target.ts";
 import { dialWords } from "../../../ground/tls/dial-words.ts";
+import { HttpsAgent } from "../../../ground/tls/https-agent.ts";
 
 export interface Asked {
   readonly body?: unknown;
@@ -35,7 +36,7 @@ const AGENT_NAME = "kubectl/v1.32.5 (linux/amd64) quorum-lab";
 const BODY_BYTES_MAX = 256 * 1024 * 1024;
 
 export class ApiClient {
-  private readonly agent: Agent | HttpAgent;
+  private readonly agent: HttpAgent;
   private readonly url: URL;
   private readonly warned = new Set<string>();
   /** what the command is, and one name for all its requests, unless its user does not want it told */
@@ -54,7 +55,8 @@ export class ApiClient {
     } catch (error) {
       throw new KubectlError(`Error in configuration: invalid server URL ${JSON.stringify(target.server)}: ${(error as Error).message}`, 1, true);
     }
-    this.agent = this.url.protocol === "https:" ? new Agent({ keepAlive: true, maxSockets: 16 }) : new HttpAgent({ keepAlive: true, maxSockets: 16 });
+    this.agent =
+      this.url.protocol === "https:" ? new HttpsAgent(target.ca, { keepAlive: true, maxSockets: 16 }) : new HttpAgent({ keepAlive: true, maxSockets: 16 });
   }
 
   close(): void {

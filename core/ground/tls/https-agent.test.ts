@@ -1,0 +1,48 @@
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import type { IncomingMessage } from "node:http";
+import { type RequestOptions, createServer, get } from "node:https";
+import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { dialWords } from "./dial-words.ts";
+import { HttpsAgent } from "./https-agent.ts";
+import { type Pair, TestAuthority, hasOpenssl, needsOpenssl } from "./testing/authority.ts";
+
+describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () => {
+  let folder: string;
+  let authority: TestAuthority;
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), "https-agent-"));
+    authority = new TestAuthority(folder);
+  });
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  /** Two connections by one agent. @returns what both came to, and how many requests the server has seen */
+  async function asked({ certFile, keyFile }: Pair, options: RequestOptions = {}): Promise<readonly [string, number]> {
+    let seen = 0;
+    const server = createServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, (_, response) => void (seen++, response.end()));
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const ca = readFileSync(authority.caFile);
+    const how = { host: "127.0.0.1", port: (server.address() as AddressInfo).port, ca, agent: new HttpsAgent(ca), ...options };
+    const ask = (): Promise<string> =>
+      once(get(how), "response").then(
+        ([answer]) => `${(answer as IncomingMessage).resume().statusCode}`,
+        (error: Error) => dialWords(error, "127.0.0.1").replace("tls: failed to verify certificate: x509: ", ""),
+      );
+    const [first, second] = [await ask(), await ask()];
+    await once(server.close(), "close");
+    expect(second.slice(0, 40)).toBe(first.slice(0, 40));
+    return [first, seen];
+  }
+
+  it.each(["/CN=server", "/CN=ca"])("a server with the subject %s gets a request only if all is right", async (subject) => {
+    expect(await asked(authority.issue("good", { subject }))).toEqual(["200", 2]);
+    expect(await asked(authority.issue("other", { subject, names: "IP:10.0.0.1" }))).toEqual(["certificate is valid for 10.0.0.1, not 127.0.0.1", 0]);
+    expect(await asked(authority.issue("old", { subject, days: -1 }))).toEqual([expect.stringContaining("certificate has expired"), 0]);
+    const forged = new TestAuthority(mkdtempSync(join(folder, "other-"))).issue("forged", { subject });
+    expect(await asked(forged)).toEqual(["certificate signed by unknown authority", 0]);
+    expect(await asked(forged, { rejectUnauthorized: false })).toEqual(["200", 2]);
+  });
+});
