@@ -27,6 +27,41 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     expect(await typed("kube-scheduler --config encryption.yaml")).toMatch(/no kind \\"EncryptionConfig\\" is registered/);
   });
 
+  // as Kubernetes' page on cfssl makes one: OpenSSL takes it for self-signed, and Go's programs do not
+  it("trusts a certificate that has the subject of its authority, of the server and of a client", async () => {
+    const made = await typed(`set -e
+      openssl ecparam -name prime256v1 -genkey -noout -out namesake-key.pem
+      openssl req -new -key namesake-key.pem -subj /CN=ca | openssl x509 -req -CA ca.crt -CAkey ca.key -out namesake.pem \\
+        -extfile <(echo subjectAltName=DNS:control-1.lab.test; echo authorityKeyIdentifier=none)
+      sed -i 's#--tls-cert-file [^ ]* --tls-private-key-file [^ ]*#--tls-cert-file /root/namesake.pem --tls-private-key-file /root/namesake-key.pem#' \\
+        /etc/systemd/system/kube-apiserver.service
+      systemctl daemon-reload; systemctl restart kube-apiserver`);
+    expect(made).toBe("");
+    await expect.poll(() => typed("cfssl certinfo -domain control-1.lab.test:6443 | jq -r .subject.common_name")).toBe("ca\n");
+    const asNamesake =
+      "--kubeconfig /dev/null -s https://control-1.lab.test:6443 --certificate-authority ca.crt --client-certificate namesake.pem --client-key namesake-key.pem";
+    await expect.poll(() => typed(`kubectl ${asNamesake} auth whoami`)).toMatch(/^Username +ca$/m);
+    expect(await typed("cat admin.kubeconfig | KUBECONFIG=/dev/stdin kubectl auth whoami")).toMatch(/^Username +admin$/m);
+    // controllers, scheduler and kubelet come back to it
+    expect(await typed("kubectl scale deployment web --replicas 2; kubectl rollout status deployment web --timeout 120s")).toMatch(
+      /successfully rolled out\n$/,
+    );
+    expect(await typed("curl -sS --cacert ca.crt https://control-1.lab.test:6443/readyz")).toMatch(/self-signed certificate[^]*\(status 60\)$/);
+  });
+
+  it("keeps a client out of etcd whose certificate cfssl has revoked", async () => {
+    const said = await typed(`
+      for name in server ann bob; do echo "{\\"CN\\": \\"$name\\"}" | cfssl gencert -ca ca.crt -ca-key ca.key -hostname 127.0.0.1 - | cfssljson -bare $name; done
+      cfssl certinfo -cert bob.pem | jq -r .serial_number | cfssl gencrl - ca.crt ca.key | base64 -d > revoked.crl
+      etcd --data-dir strict --listen-peer-urls http://127.0.0.1:12380 --{listen,advertise}-client-urls=https://127.0.0.1:12379 \\
+        --cert-file server.pem --key-file server-key.pem --trusted-ca-file ca.crt --client-crl-file revoked.crl 2> strict.log &
+      as() { etcdctl --endpoints https://127.0.0.1:12379 --cacert ca.crt --cert $1.pem --key $1-key.pem "\${@:2}"; }
+      until as ann put a 1; do sleep 0.2; done
+      as bob put a 2 --command-timeout 1s || grep -o -m1 'transport: certificate serial [0-9a-f]* revoked' strict.log
+      kill %1; wait`);
+    expect(said).toMatch(/^OK\ntransport: certificate serial \w+ revoked\n$/);
+  });
+
   it("lets the window stop and start its member by the unit, and finds its log and its data", async () => {
     const host = hosts.lab.machine("m1");
     expect(host.dataDirectory()).toBe("/var/lib/by-hand");

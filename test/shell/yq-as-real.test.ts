@@ -40,6 +40,7 @@ const LINES = [
   "N=3 yq -i '.metadata.labels.count = strenv(N) | .spec.priority = env(N)' etcd.yaml; cat etcd.yaml",
   "printf 'client-cert-auth: yes\\nname: m1\\n' > conf.yml; yq -i '.name = \"m2\"' conf.yml; cat conf.yml",
   `echo '{"CN":"etcd"}' > csr.json; yq -i '.hosts = ["m1"]' csr.json; cat csr.json`,
+  "cat two.yaml | yq .kind /dev/stdin; yq .size /dev/fd/3 3< two.yaml",
   "yq etcd.yaml; yq < two.yaml; yq eval -P - < two.yaml",
   "yq -o=json -I=0 .spec.containers etcd.yaml; yq -o json .kind < etcd.yaml; yq -o json -r .kind etcd.yaml; yq -oj . two.yaml",
   `yq .kind two.yaml; yq -N .size two.yaml; yq 'select(.kind == "B")' two.yaml; yq -i '.size += 1' two.yaml; cat two.yaml`,

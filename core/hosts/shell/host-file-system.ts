@@ -35,7 +35,7 @@ const device = (read: () => Uint8Array): Made => ({ mode: 0o644, size: 0, read }
 const DEVICES: ReadonlyMap<string, Made> = new Map([
   ...["null", "tty", "stdin", "stdout", "stderr"].map((name) => [name, device(() => new Uint8Array())] as const),
   ...["random", "urandom"].map((name) => [name, device(() => randomBytes(ENDLESS_BYTES))] as const),
-  ["zero", device(() => new Uint8Array(ENDLESS_BYTES))],
+  ...["zero", "full"].map((name) => [name, device(() => new Uint8Array(ENDLESS_BYTES))] as const),
 ]);
 
 function program(name: string): Made {

@@ -96,3 +96,6 @@ h=$(date -d '2026-01-02 08:00' +%-H); echo $((h + 1)); [ "$(date -d 2026-01-03 +
 ### days until something ends
 end=$(date -ud 'Mar  1 12:00:00 2026 GMT' +%s); start=$(date -ud 'Fri Jan  2 12:00:00 UTC 2026' +%s)
 echo "$(((end - start) / 86400)) days"; date -d "@$((end - 30 * 86400))" '+renew on %A, %d %B'
+### dates from a file
+printf '2026-01-02\n@0\n' | date -f - +%F; echo 2026-03-04 > f; date -f f +%s
+printf 'never\n2026-01-02 10:00' | date -uf /dev/stdin -Iseconds; echo "code $?"; date -f none; date -f f -d now

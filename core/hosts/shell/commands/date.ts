@@ -7,6 +7,8 @@ import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { skewOf } from "./felt-faults.ts";
 import { statSync } from "../../../ground/platform/rights/fs.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { linesOf, piecesOf } from "../../../programs/text/input.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 
 /** @returns undefined where it is no date */
@@ -14,7 +16,7 @@ export function timeOf(words: string, now: Date): Date | undefined {
   return readDate(words, now)?.at;
 }
 
-const OPTIONS = "date,d: reference,r: set,s: iso-8601: rfc-3339: utc,u,universal,uct rfc-email,R,rfc-2822,rfc-822";
+const OPTIONS = "date,d: file,f: reference,r: set,s: iso-8601: rfc-3339: utc,u,universal,uct rfc-email,R,rfc-2822,rfc-822";
 
 /** In the order in which they are told to who asks for another one. */
 const ISO = { hours: "%FT%H%:z", minutes: "%FT%R%:z", date: "%F", seconds: "%FT%T%:z", ns: "%FT%T,%N%:z" } as const;
@@ -35,6 +37,27 @@ function now(skewMs: number): Read {
   return { at: new Date(ms), nanos: Math.floor((ms % 1000) * 1_000_000) };
 }
 
+/** `-f FILE` */
+async function eachLine(io: ProgramIo, file: string, dateOf: (words: string) => Read | undefined, print: (read: Read) => void): Promise<number> {
+  let code = 0;
+  try {
+    for await (const piece of linesOf(piecesOf(io, file), 0x0a)) {
+      for (const line of piece.toString().replace(/\n$/, "").split("\n")) {
+        const read = dateOf(line);
+        if (read !== undefined) print(read);
+        else {
+          io.stderr.write(`date: invalid date ‘${line}’\n`);
+          code = 1;
+        }
+      }
+    }
+  } catch (error) {
+    io.stderr.write(`date: ${file}: ${fileError(error)}\n`);
+    return 1;
+  }
+  return code;
+}
+
 const date: ShellCommand = (io, shell) => {
   const refuse = (why: string): Promise<number> => {
     io.stderr.write(`date: ${why}\n`);
@@ -50,8 +73,9 @@ const date: ShellCommand = (io, shell) => {
   const formats: string[] = options.words.filter((word) => word.startsWith("+")).map((word) => word.slice(1));
   const extra = options.words.find((word, at) => !word.startsWith("+") || at > 0);
   if (extra !== undefined && options.words.length > 1) return refuse(`extra operand ‘${extra}’\n${usage}`);
-  const [given, file] = [options.value("date"), options.value("reference")];
-  if (given !== undefined && file !== undefined) return refuse(`the options to specify dates for printing are mutually exclusive\n${usage}`);
+  const [given, file, list] = [options.value("date"), options.value("reference"), options.value("file")];
+  if ([given, file, list].filter((one) => one !== undefined).length > 1)
+    return refuse(`the options to specify dates for printing are mutually exclusive\n${usage}`);
   for (const [option, known] of [["iso-8601", ISO] as const, ["rfc-3339", RFC_3339] as const]) {
     const precision = options.value(option);
     if (precision === undefined) continue;
@@ -65,6 +89,9 @@ const date: ShellCommand = (io, shell) => {
   if (options.has("rfc-email")) formats.push("%a, %d %b %Y %T %z");
   if (formats.length > 1) return refuse("multiple output formats specified");
   const zone = zoneOf(options.has("utc") ? undefined : io.env["TZ"]);
+  const print = ({ at, nanos }: Read): void => io.stdout.write(`${formatted(formats[0] ?? "%a %b %e %H:%M:%S %Z %Y", at, zone, nanos)}\n`);
+  const dateOf = (words: string): Read | undefined => readDate(words, new Date(Date.now() + skewOf(shell)), zone);
+  if (list !== undefined) return eachLine(io, list, dateOf, print);
   let read: Read | undefined;
   if (file !== undefined) {
     try {
@@ -75,12 +102,12 @@ const date: ShellCommand = (io, shell) => {
     }
   } else {
     const words = given ?? options.value("set");
-    read = words === undefined ? now(skewOf(shell)) : readDate(words, new Date(Date.now() + skewOf(shell)), zone);
+    read = words === undefined ? now(skewOf(shell)) : dateOf(words);
     if (read === undefined) return refuse(`invalid date ‘${words!}’`);
   }
   const sets = options.has("set") || extra !== undefined;
   if (sets) io.stderr.write("date: cannot set date: Operation not permitted\n");
-  io.stdout.write(`${formatted(formats[0] ?? "%a %b %e %H:%M:%S %Z %Y", read.at, zone, read.nanos)}\n`);
+  print(read);
   return Promise.resolve(sets ? 1 : 0);
 };
 

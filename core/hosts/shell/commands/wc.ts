@@ -51,7 +51,7 @@ function widthFor(call: Tool, files: readonly string[], columns: number): number
   if (files.length === 0) return columns === 1 ? 1 : 7;
   if (files.length === 1 && columns === 1) return 1;
   const found = files.map((file) => (file === "-" ? undefined : statOf(call.io, file)));
-  const least = found.some((one, at) => (one === undefined ? files[at] === "-" : !one.isFile())) ? 7 : 1;
+  const least = found.some((one, at) => /^(-$|\/dev\/)/.test(files[at]!) || one?.isFile() === false) ? 7 : 1;
   return Math.max(least, String(found.reduce((sum, one) => sum + (one?.isFile() === true ? one.size : 0), 0)).length);
 }
 

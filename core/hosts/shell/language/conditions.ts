@@ -82,7 +82,7 @@ export class Conditions {
 
   private async file(operator: string, name: string): Promise<boolean> {
     if (name === "") return false;
-    if (/^\/dev\/(null|zero|u?random|tty|std(in|out|err))$/.test(name)) return ["-e", "-a", "-c", "-r", "-w"].includes(operator);
+    if (/^\/dev\/(null|zero|full|u?random|tty|std(in|out|err))$/.test(name)) return ["-e", "-a", "-c", "-r", "-w"].includes(operator);
     const path = this.real(name);
     if (operator === "-L" || operator === "-h") return this.linked(name);
     const info = path === undefined ? undefined : statOf(path);

@@ -4,6 +4,7 @@ import type { ShellHost } from "../world.ts";
 import type { Descriptors } from "./descriptors.ts";
 import type { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
+import { StandIns } from "./stand-ins.ts";
 import { OpenFile } from "./streams.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import { exitCodeOf } from "./signals.ts";
@@ -74,6 +75,7 @@ export class Programs {
     const { argv, env, cwd, descriptors, process } = start;
     const files = this.host.files;
     const input = descriptors.get(0);
+    const standIns = new StandIns(files, argv, descriptors);
     // an error of the disk names the path on this machine
     const shown = (text: string): string => (process.isCut ? "" : text.replaceAll(`${files.root}/`, "/"));
     const stderr = outputOf(descriptors.get(2), process, () => undefined, shown);
@@ -84,12 +86,19 @@ export class Programs {
       process.kill("SIGPIPE");
     };
     const ending = (code: number): number => (isFull ? 1 : process.signal.aborted ? exitCodeOf(process.signal.reason) : code);
-    const stdout = outputOf(descriptors.get(1), process, onFailure);
+    const passOn = (): void => {
+      try {
+        standIns.passOn();
+      } catch (error) {
+        onFailure(error);
+      }
+    };
+    const stdout = outputOf(descriptors.get(1), process, onFailure, undefined, passOn);
     const io: ProgramIo = {
       argv: argv.slice(1),
       env,
       cwd,
-      stdin: inputOf(input, process),
+      stdin: inputOf(() => standIns.stdin, process),
       stdinIsTerminal: input?.input?.isTerminal === true,
       setEcho: (on) => input?.input?.setEcho?.(on),
       stdout,
@@ -97,7 +106,7 @@ export class Programs {
       path: (name) => {
         // `find "$UNSET" -delete` is not to mean the folder that one is in
         if (name === "") throw Object.assign(new Error("ENOENT: no such file or directory"), { code: "ENOENT" });
-        return files.real(name, cwd);
+        return standIns.path(name, cwd);
       },
       descriptor: (number) => descriptors.get(number),
       addressBook: this.host.addressBook,
@@ -116,7 +125,10 @@ export class Programs {
     deserted?.addEventListener("abort", onDeserted, { once: true });
     try {
       if (process.stoppedBy !== undefined) await process.continued();
+      const gathering = standIns.gather(start);
+      if (gathering !== undefined) await gathering;
       const code = await program(io);
+      passOn();
       await process.continued();
       return ending(code);
     } catch (error) {
@@ -126,6 +138,7 @@ export class Programs {
       return 1;
     } finally {
       deserted?.removeEventListener("abort", onDeserted);
+      standIns.close();
     }
   }
 
@@ -177,8 +190,9 @@ function endless([name = "", ...rest]: readonly string[]): boolean {
   return FILTERS.has(program) || rest.some((word) => FOLLOWING[program]?.test(word) === true);
 }
 
-function inputOf(file: OpenFile | undefined, process: Process): ProgramInput {
+function inputOf(current: () => OpenFile | undefined, process: Process): ProgramInput {
   const read = async function* (): AsyncGenerator<Buffer> {
+    const file = current();
     while (file !== undefined && !process.signal.aborted) {
       let chunk: Buffer | undefined;
       try {
@@ -193,7 +207,7 @@ function inputOf(file: OpenFile | undefined, process: Process): ProgramInput {
     // who has gathered it all would hold up the lab with work that nobody wants any more
     if (process.hasReadMuch) await process.heed();
   };
-  return { [Symbol.asyncIterator]: read, ...(file?.input?.seeks === true ? { unread: (data: Buffer) => file.unread(data) } : {}) };
+  return { [Symbol.asyncIterator]: read, ...(current()?.input?.seeks === true ? { unread: (data: Buffer) => current()?.unread(data) } : {}) };
 }
 
 function outputOf(
@@ -201,6 +215,7 @@ function outputOf(
   process: Process,
   onFailure: (error: unknown) => void,
   shown?: (text: string) => string,
+  beforeWaiting?: () => void,
 ): Required<ProgramOutput> {
   const output = file?.output;
   const write = (bytes: Buffer): void => {
@@ -224,6 +239,7 @@ function outputOf(
       else held.push(bytes);
     },
     drained: async () => {
+      beforeWaiting?.();
       await process.turn();
       const full = output?.drained?.();
       if (full !== undefined) await process.unlessEnded(full);

@@ -4,11 +4,12 @@ import { type HereDoc, type ProcessSubstitutionPart, type Redirection, type Word
 import { fileError } from "../../../ground/platform/system-words.ts";
 import { dial, dialError } from "../web/dial.ts";
 import type { ShellHost } from "../world.ts";
+import { NULL, descriptorNamed, deviceAt } from "./devices.ts";
 import type { Expander } from "./expansion.ts";
 import { ShellError } from "./jumps.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf } from "./syntax.ts";
-import { endlessInput, givenInput, type OpenFile, realFile, socketFile } from "./streams.ts";
+import { endlessInput, fullDevice, givenInput, type OpenFile, realFile, socketFile } from "./streams.ts";
 import { chmodSync, constants, existsSync, openSync, statSync } from "../../../ground/platform/rights/fs.ts";
 
 const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_TRUNC, O_APPEND } = constants;
@@ -100,13 +101,14 @@ export class Redirections {
 
   private open(name: string, operator: string): OpenFile {
     const { descriptors, cwd, options, umask } = this.shell;
-    const own = /^\/(?:dev|proc\/self)\/fd\/(\d+)$|^\/dev\/std(in|out|err)$/.exec(name);
-    if (own !== null) {
-      const file = descriptors.get(own[1] === undefined ? ["in", "out", "err"].indexOf(own[2]!) : Number(own[1]));
+    const own = descriptorNamed(name);
+    if (own !== undefined) {
+      const file = descriptors.get(own);
       if (file === undefined) throw new ShellError(`${name}: No such file or directory`);
       return file;
     }
-    if (name === "/dev/null") return givenInput(Buffer.alloc(0));
+    if (name === NULL) return givenInput(Buffer.alloc(0));
+    if (name === "/dev/full") return fullDevice();
     if (name === "/dev/tty") return descriptors.get(operator === "<" ? 0 : 2) ?? givenInput(Buffer.alloc(0));
     if (name === "/dev/zero") return endlessInput((bytes) => Buffer.alloc(bytes));
     if (name === "/dev/urandom" || name === "/dev/random") return endlessInput(randomBytes);
@@ -114,6 +116,8 @@ export class Redirections {
     const flags = FLAGS[operator]!;
     try {
       const path = this.host.files.real(name, cwd);
+      const device = deviceAt(this.host.files, path);
+      if (device !== undefined) return this.open(device, operator);
       const before = operator === ">" && options.has("noclobber") ? statSync(path, { throwIfNoEntry: false }) : undefined;
       if (before?.isFile() === true) throw new ShellError(`${name}: cannot overwrite existing file`);
       const mode = 0o666 & ~umask;

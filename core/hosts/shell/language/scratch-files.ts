@@ -1,8 +1,8 @@
-/** Files that stand in for the pipes of `<(...)` and `>(...)`, named as bash names them where there is no /dev/fd. */
+/** Files that stand in for the pipes of `<(...)` and `>(...)` and for devices, named as bash names them where there is no /dev/fd. */
 import { randomBytes } from "node:crypto";
 import type { HostFiles } from "../world.ts";
 import { type OpenFile, realFile } from "./streams.ts";
-import { openSync, rmSync } from "../../../ground/platform/rights/fs.ts";
+import { closeSync, openSync, rmSync } from "../../../ground/platform/rights/fs.ts";
 
 export class ScratchFiles {
   private readonly made: string[] = [];
@@ -31,8 +31,19 @@ export class ScratchFiles {
     return Promise.resolve(name);
   }
 
+  /** @returns the real path of one with nothing in it */
+  blank(): string {
+    const { path } = this.make();
+    closeSync(openSync(path, "w"));
+    return path;
+  }
+
   async empty(): Promise<void> {
     for (const read of this.later.splice(0)) await read();
+    this.remove();
+  }
+
+  remove(): void {
     for (const path of this.made.splice(0)) rmSync(path, { force: true });
   }
 

@@ -4,6 +4,7 @@ import { turnOption } from "./builtins/settings.ts";
 import { Evaluator, type ShellPlace } from "./evaluator.ts";
 import type { Start } from "./programs.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
+import { scriptFrom } from "./devices.ts";
 import { Shell } from "./shell.ts";
 import { readSource } from "./syntax.ts";
 import { readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";
@@ -120,7 +121,8 @@ async function file(evaluator: Evaluator, { host }: Pick<ShellPlace, "host">): P
     shell.say(2, `bash: ${shell.name}: ${problem}\n`);
     shell.status = status;
   };
-  let text: string;
+  let text = await scriptFrom(shell.name, shell);
+  if (text !== undefined) return commands(evaluator, text);
   try {
     const path = host.files.real(shell.name, shell.cwd);
     if (statSync(path).isDirectory()) return failed("Is a directory", 126);

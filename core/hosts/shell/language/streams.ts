@@ -124,6 +124,14 @@ export function endlessInput(make: (bytes: number) => Buffer): OpenFile {
   return new OpenFile({ isTerminal: false, read: () => make(CHUNK_BYTES) }, { isTerminal: false, write: () => true });
 }
 
+/** /dev/full, with which scripts try how they take a full disk. */
+export function fullDevice(): OpenFile {
+  const write = (): never => {
+    throw Object.assign(new Error("ENOSPC: no space left on device"), { code: "ENOSPC" });
+  };
+  return new OpenFile({ isTerminal: false, read: () => Buffer.alloc(CHUNK_BYTES) }, { isTerminal: false, write });
+}
+
 export function terminalInput(input: ShellInput): OpenFile {
   return new OpenFile({ isTerminal: input.isTerminal, read: (signal) => input.read(signal), setEcho: (on) => input.setEcho?.(on) }, undefined, undefined, true);
 }

@@ -5,6 +5,7 @@
 import { buffer } from "node:stream/consumers";
 import type { Bash } from "just-bash";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
+import { isStandardInput, piecesOf } from "../../../programs/text/input.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 import { forLibrary } from "./file-system.ts";
 
@@ -72,13 +73,16 @@ function readsInput(name: string, args: readonly string[]): boolean {
 function programOf(name: string, files: HostFileSystem): Program {
   return async (io) => {
     let input: Promise<Buffer> | undefined;
-    const read = async (file: string): Promise<Buffer> =>
-      file === "-" ? (input ??= buffer(io.stdin)) : Buffer.from(await files.readFileBuffer(files.resolvePath(io.cwd, file)));
+    const read = async (file: string): Promise<Buffer> => {
+      if (isStandardInput(file)) return (input ??= buffer(io.stdin));
+      return file.startsWith("/dev/fd/") ? buffer(piecesOf(io, file)) : Buffer.from(await files.readFileBuffer(files.resolvePath(io.cwd, file)));
+    };
     // the library's own would lose a change such as `(.a[] | select(.b)).c = 1` without a word
     const code = name === "yq" ? await (await import("../../../programs/yq/index.ts")).yq(io, read) : undefined;
     if (code !== undefined) return code;
-    const stdin = readsInput(name, io.argv) ? (await read("-")).toString("latin1") : "";
-    return io.signal.aborted ? 130 : call(name, io.argv, stdin, io, files);
+    const argv = io.argv.map((word) => (isStandardInput(word) ? "-" : word));
+    const stdin = readsInput(name, argv) ? (await read("-")).toString("latin1") : "";
+    return io.signal.aborted ? 130 : call(name, argv, stdin, io, files);
   };
 }
 

@@ -1,6 +1,7 @@
 /** What leads from one command to another: break, return, exit, eval, source, exec, command, type and their like. */
 import { posix } from "node:path";
 import { statAt } from "../../../../ground/platform/node/in-the-way.ts";
+import { scriptFrom } from "../devices.ts";
 import { ExitJump, LoopJump, ReturnJump } from "../jumps.ts";
 import { isShellsOwn, SHELLS } from "../programs.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
@@ -40,8 +41,7 @@ async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> 
   if (name === undefined) return fail(`filename argument required\n${argv[0]}: usage: ${argv[0]} filename [arguments]`, 2);
   let text: string;
   try {
-    if (name === "/dev/stdin") text = await rest(shell);
-    else text = readFileSync(run.host.files.real(name.includes("/") ? name : (onPath(name, run) ?? name), shell.cwd), "utf8");
+    text = (await scriptFrom(name, shell)) ?? readFileSync(run.host.files.real(name.includes("/") ? name : (onPath(name, run) ?? name), shell.cwd), "utf8");
   } catch (error) {
     shell.complain(`${name}: ${fileError(error)}`);
     return 1;
@@ -59,17 +59,6 @@ async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> 
     shell.calls = calls;
     if (words.length > 0) shell.positional = positional;
   }
-}
-
-async function rest(shell: BuiltinCall["shell"]): Promise<string> {
-  const parts: Buffer[] = [];
-  for (
-    let part = await shell.descriptors.get(0)?.read(shell.process.signal);
-    part !== undefined;
-    part = await shell.descriptors.get(0)?.read(shell.process.signal)
-  )
-    parts.push(part);
-  return Buffer.concat(parts).toString("utf8");
 }
 
 /** It need not be a program. */

@@ -1,0 +1,30 @@
+/** Names that stand for something open, or for nothing: `/dev/stdin`, `/dev/fd/3`, `/dev/null`. They are no files of a host's tree. */
+import type { HostFiles } from "../world.ts";
+import type { Shell } from "./shell.ts";
+
+export const NULL = "/dev/null";
+const STANDARD = ["in", "out", "err"];
+
+/** @returns the number of the open file that a name stands for */
+export function descriptorNamed(name: string): number | undefined {
+  const [, number, standard] = /^\/(?:dev|proc\/self)\/fd\/(\d+)$|^\/dev\/std(in|out|err)$/.exec(name) ?? [];
+  return standard !== undefined ? STANDARD.indexOf(standard) : number === undefined ? undefined : Number(number);
+}
+
+/** `ln -s /dev/null etcd.log` is as good as the name itself. @param real what a name has led to */
+export function deviceAt(files: HostFiles, real: string): string | undefined {
+  // asked of each path of each program
+  if (!/(?:null|stdin|stdout|stderr|fd.\d+)$/.test(real)) return undefined;
+  const name = files.shown(real);
+  return name === NULL || descriptorNamed(name) !== undefined ? name : undefined;
+}
+
+/** All of a script that comes by such a name. @returns undefined where it is another name, or nothing is open there */
+export async function scriptFrom(name: string, { descriptors, process }: Shell): Promise<string | undefined> {
+  if (name === NULL) return "";
+  const file = descriptors.get(descriptorNamed(name) ?? -1);
+  if (file === undefined) return undefined;
+  const parts: Buffer[] = [];
+  for (let part = await process.read(file); part !== undefined; part = await process.read(file)) parts.push(part);
+  return Buffer.concat(parts).toString("utf8");
+}
