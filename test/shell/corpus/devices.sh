@@ -80,3 +80,13 @@ yes | timeout 20 head -2 /dev/stdin; echo a | env cp /dev/stdin f
 cat /dev/fd/7; echo a | tee /dev/fd/7; . /dev/fd/7; bash /dev/fd/7
 ### nothing stays in the place of a device
 echo a > f; mv f g; cp g /dev/null; sort -o /dev/null g; cat /dev/null; cp /dev/null g; touch -r /dev/null h
+### what stdin is
+what() { for test in e p c f s; do [ -$test /dev/stdin ] && printf %s $test; done; echo; }
+echo a > f; : > g
+echo a | what; what < f; what < g; what < /dev/null; what <<< a; what < <(echo a); what <&-
+test -e /dev/fd/1 && echo open; test -e /dev/fd/9 || echo closed; [[ -p /proc/self/fd/1 ]] | cat
+### a file or stdin
+lines() { while read -r line; do echo "<$line>"; done < "${1:-/dev/stdin}"; }
+echo a | lines; echo b > f; lines f; echo c | { all=$(< /dev/stdin); echo "$all"; }
+### the shell's own output by its process
+echo a > /proc/$$/fd/1; echo b >> /proc/$$/fd/2; echo c > /dev//null

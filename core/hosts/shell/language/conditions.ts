@@ -2,11 +2,13 @@
 import { mayRun } from "../may-run.ts";
 import { storedName } from "../../../ground/platform/node/file-names.ts";
 import type { HostFiles } from "../world.ts";
+import { descriptorNamed } from "./devices.ts";
 import type { Expander } from "./expansion.ts";
 import { ShellError } from "./jumps.ts";
 import { sumOf, valueOf } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
-import { constants, accessSync, lstatSync, statSync, type Stats } from "../../../ground/platform/rights/fs.ts";
+import type { OpenFile } from "./streams.ts";
+import { constants, accessSync, fstatSync, lstatSync, statSync, type Stats } from "../../../ground/platform/rights/fs.ts";
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 
@@ -39,6 +41,16 @@ const COMPARED: Readonly<Record<string, (left: bigint, right: bigint) => boolean
 export const isUnary = (operator: string): boolean => /^-[a-hknoprstuvwxzGLNORS]$/.test(operator);
 export const isNumeric = (operator: string): boolean => operator in COMPARED;
 export const isBinary = (operator: string): boolean => isNumeric(operator) || /^(==?|!=|<|>|=~|-nt|-ot|-ef)$/.test(operator);
+
+const OF_ALL_OPEN = ["-e", "-a", "-r", "-w"];
+
+/** `[ -p /dev/stdin ]` is how scripts ask whether something is piped in. */
+function holdsOf(open: OpenFile | undefined, operator: string): boolean {
+  if (open === undefined) return false;
+  if (OF_ALL_OPEN.includes(operator)) return true;
+  if (open.file !== undefined) return KINDS[operator]?.(fstatSync(open.file)) ?? false;
+  return operator === (open.ofLogin || open.input?.isDevice === true || open.output?.isTerminal === true ? "-c" : "-p");
+}
 
 /** @returns undefined also where links go in circles */
 function statOf(path: string, look = statSync): Stats | undefined {
@@ -82,7 +94,9 @@ export class Conditions {
 
   private async file(operator: string, name: string): Promise<boolean> {
     if (name === "") return false;
-    if (/^\/dev\/(null|zero|full|u?random|tty|std(in|out|err))$/.test(name)) return ["-e", "-a", "-c", "-r", "-w"].includes(operator);
+    if (/^\/dev\/(null|zero|full|u?random|tty)$/.test(name)) return [...OF_ALL_OPEN, "-c"].includes(operator);
+    const number = descriptorNamed(name);
+    if (number !== undefined) return holdsOf(this.shell.descriptors.get(number), operator);
     const path = this.real(name);
     if (operator === "-L" || operator === "-h") return this.linked(name);
     const info = path === undefined ? undefined : statOf(path);

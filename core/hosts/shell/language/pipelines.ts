@@ -2,7 +2,7 @@
 import { type AndOr, type CommandNode, type Pipeline, type PipelineNode, type Statement } from "unbash";
 import type { Process } from "./processes.ts";
 import type { Shell } from "./shell.ts";
-import { givenInput, type OpenFile, pipe } from "./streams.ts";
+import { device, type OpenFile, pipe } from "./streams.ts";
 import type { Evaluator } from "./evaluator.ts";
 import { turn, mind } from "./traps.ts";
 import { inForeground } from "./foreground.ts";
@@ -34,7 +34,7 @@ export async function background(run: Evaluator, statement: Statement, typed: bo
   const process = run.processes.make();
   const child = run.fork(process, typed ? run.reader : undefined);
   process.inBackground = shell.interactive;
-  if (!shell.interactive) child.shell.descriptors.set(0, givenInput(Buffer.alloc(0)));
+  if (!shell.interactive) child.shell.descriptors.set(0, device());
   child.shell.single = statement.command.type === "Command";
   if (child.shell.single) child.shell.traps.delete("ERR");
   const line = shell.source.text.slice(statement.command.pos, statement.command.end);

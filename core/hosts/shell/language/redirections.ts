@@ -9,7 +9,7 @@ import type { Expander } from "./expansion.ts";
 import { ShellError } from "./jumps.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf } from "./syntax.ts";
-import { endlessInput, fullDevice, givenInput, type OpenFile, realFile, socketFile } from "./streams.ts";
+import { device, fullDevice, givenInput, type OpenFile, realFile, socketFile } from "./streams.ts";
 import { chmodSync, constants, existsSync, openSync, statSync } from "../../../ground/platform/rights/fs.ts";
 
 const { O_RDONLY, O_WRONLY, O_RDWR, O_CREAT, O_TRUNC, O_APPEND } = constants;
@@ -101,23 +101,23 @@ export class Redirections {
 
   private open(name: string, operator: string): OpenFile {
     const { descriptors, cwd, options, umask } = this.shell;
-    const own = descriptorNamed(name);
+    const own = descriptorNamed(name.replace(`/proc/${this.shell.pid}/`, "/proc/self/"));
     if (own !== undefined) {
       const file = descriptors.get(own);
       if (file === undefined) throw new ShellError(`${name}: No such file or directory`);
       return file;
     }
-    if (name === NULL) return givenInput(Buffer.alloc(0));
+    if (name === NULL) return device();
     if (name === "/dev/full") return fullDevice();
-    if (name === "/dev/tty") return descriptors.get(operator === "<" ? 0 : 2) ?? givenInput(Buffer.alloc(0));
-    if (name === "/dev/zero") return endlessInput((bytes) => Buffer.alloc(bytes));
-    if (name === "/dev/urandom" || name === "/dev/random") return endlessInput(randomBytes);
+    if (name === "/dev/tty") return descriptors.get(operator === "<" ? 0 : 2) ?? device();
+    if (name === "/dev/zero") return device((bytes) => Buffer.alloc(bytes));
+    if (name === "/dev/urandom" || name === "/dev/random") return device(randomBytes);
     if (name === "") throw new ShellError(": No such file or directory");
     const flags = FLAGS[operator]!;
     try {
       const path = this.host.files.real(name, cwd);
-      const device = deviceAt(this.host.files, path);
-      if (device !== undefined) return this.open(device, operator);
+      const linked = deviceAt(this.host.files, path);
+      if (linked !== undefined) return this.open(linked, operator);
       const before = operator === ">" && options.has("noclobber") ? statSync(path, { throwIfNoEntry: false }) : undefined;
       if (before?.isFile() === true) throw new ShellError(`${name}: cannot overwrite existing file`);
       const mode = 0o666 & ~umask;

@@ -9,6 +9,8 @@ export interface Input {
   readonly isTerminal: boolean;
   /** a file: programs can give back what they read too far */
   readonly seeks?: boolean;
+  /** /dev/null and its like */
+  readonly isDevice?: boolean;
   /** The next bytes; undefined at the end. Rejects when `signal` aborts first. */
   read(signal: AbortSignal): Promise<Buffer | undefined> | Buffer | undefined;
   close?(): void;
@@ -108,7 +110,7 @@ export function socketFile(socket: Socket): OpenFile {
   return new OpenFile({ isTerminal: false, read: (signal) => come.read(signal), close }, { isTerminal: false, write, drained });
 }
 
-/** Text that is there already: a here-document, /dev/null. */
+/** Text that is there already: a here-document. */
 export function givenInput(data: Buffer): OpenFile {
   let left: Buffer | undefined = data.length === 0 ? undefined : data;
   const read = (): Buffer | undefined => {
@@ -119,9 +121,9 @@ export function givenInput(data: Buffer): OpenFile {
   return new OpenFile({ isTerminal: false, read }, { isTerminal: false, write: () => true });
 }
 
-/** /dev/zero and /dev/urandom. */
-export function endlessInput(make: (bytes: number) => Buffer): OpenFile {
-  return new OpenFile({ isTerminal: false, read: () => make(CHUNK_BYTES) }, { isTerminal: false, write: () => true });
+/** /dev/null; with what makes their bytes, /dev/zero and /dev/urandom. */
+export function device(make?: (bytes: number) => Buffer, write = (): boolean => true): OpenFile {
+  return new OpenFile({ isTerminal: false, isDevice: true, read: () => make?.(CHUNK_BYTES) }, { isTerminal: false, write });
 }
 
 /** /dev/full, with which scripts try how they take a full disk. */
@@ -129,7 +131,7 @@ export function fullDevice(): OpenFile {
   const write = (): never => {
     throw Object.assign(new Error("ENOSPC: no space left on device"), { code: "ENOSPC" });
   };
-  return new OpenFile({ isTerminal: false, read: () => Buffer.alloc(CHUNK_BYTES) }, { isTerminal: false, write });
+  return device((bytes) => Buffer.alloc(bytes), write);
 }
 
 export function terminalInput(input: ShellInput): OpenFile {
