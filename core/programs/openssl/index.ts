@@ -37,7 +37,8 @@ const COMMANDS: Readonly<Record<string, (io: ProgramIo, argv: readonly string[])
 };
 
 export const openssl: Program = async (io) => {
-  const [name = "help", ...rest] = io.argv;
+  const [word = "help", ...rest] = io.argv;
+  const name = word.replace(/^--?(?=(help|version)$)/, "");
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (command === undefined) {
     // "openssl sha256" is short for "openssl dgst -sha256"

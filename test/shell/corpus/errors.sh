@@ -140,3 +140,11 @@ echo "not here"
 set -e; shopt -s failglob
 for file in *.db; do echo "$file"; done
 echo "not here"
+### a name with a carriage return is spelt out
+name=$'snapshot.db\r'
+cat "$name"; ls "$name"; head -1 "$name"; cp "$name" b; rm "$name"; sha256sum "$name"; stat "$name"; mv $'a\n\nit\'s\e.' b; wc -l $'\r'
+### a list of sums with a name that has a blank
+echo a > 'a b'; sha256sum 'a b' > sums; rm 'a b'; sha256sum -c sums; md5sum ''
+### exit codes of those that cannot write
+echo a > f; echo b > g
+for line in 'grep a f' 'sed p f' 'awk 1 f' 'sort f' 'ls f' 'cat f' 'diff f g' 'cmp f g' 'jq -R . f'; do $line > /dev/full 2> /dev/null; echo "$line: $?"; done

@@ -193,3 +193,11 @@ set -e; f() { false; echo in; }; f || echo no; if f; then :; fi; x=$(f); echo $x
 ### getopts starts anew on fewer words
 set -- -a -b; while getopts ab name; do :; done
 set --; getopts ab name; echo "$OPTIND"
+### scripts find out that the tools are GNU's
+for tool in date stat sort head tail sha256sum readlink timeout sleep cp ls; do $tool --version | grep -o 'GNU coreutils'; done
+for tool in find xargs tar diff; do $tool --version | head -1 | grep -o '(GNU [a-z]*)'; done
+if date --version > /dev/null 2>&1; then date -d '2026-01-08 7 days ago' +%F; else date -v-7d +%F; fi
+gzip --version > /dev/null && gunzip --help > /dev/null && echo gzip
+### --help is a word like others where it is a value, or another program's
+echo --help > f; timeout 5 grep -ce --help f; echo a | xargs echo --version; flock f printf '%s\n' --help; find . -name --help; date -d --help
+tar cf a.tar --exclude --help f; tar tf a.tar; head -- --help

@@ -12,13 +12,15 @@ import { Refusal, type Tool, tool } from "./tool.ts";
 import { quoted } from "./quoted.ts";
 import { closeSync, existsSync, truncateSync } from "../../../ground/platform/rights/fs.ts";
 import { whyAbsent } from "../../../programs/why-absent.ts";
+import { explained, section } from "./help.ts";
 
 const sizeOf = (text: string): number => bytesOf(text) ?? Number.NaN;
 
+const OPERANDS: ReadonlySet<string> = new Set(["if", "of", "bs", "ibs", "obs", "count", "skip", "seek", "conv", "status", "oflag", "iflag"]);
+
 const dd: ShellCommand = async (io, shell) => {
   const given = new Map(io.argv.map((word) => [word.slice(0, word.indexOf("=")), word.slice(word.indexOf("=") + 1)] as const));
-  const known = new Set(["if", "of", "bs", "ibs", "obs", "count", "skip", "seek", "conv", "status", "oflag", "iflag"]);
-  const wrong = io.argv.find((word) => !known.has(word.slice(0, Math.max(0, word.indexOf("=")))));
+  const wrong = io.argv.find((word) => !OPERANDS.has(word.slice(0, Math.max(0, word.indexOf("=")))));
   const [bs = 0, count = 0, skip = 0, seek = 0] = [
     given.get("bs") ?? given.get("ibs") ?? "512",
     given.get("count") ?? "0",
@@ -156,4 +158,7 @@ function truncate(call: Tool): void {
   }
 }
 
-export const commands: Commands = { dd, truncate: tool("truncate", "c,no-create r,reference: s,size:", truncate) };
+export const commands: Commands = {
+  dd: explained(`dd [OPERAND=VALUE]...${section("Operands", OPERANDS)}`, "", dd),
+  truncate: tool("truncate", "c,no-create r,reference: s,size:", truncate),
+};

@@ -5,6 +5,8 @@ import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { piecesOf } from "../../../programs/text/input.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained } from "./help.ts";
+import { named } from "./quoted.ts";
 
 interface Algorithm {
   /** as Node knows it */
@@ -67,7 +69,7 @@ function digest(program: string, algorithm: Algorithm): ShellCommand {
         else io.stdout.write(lineOf(file, await sumOf(io, file, algorithm), algorithm, options));
       } catch (error) {
         const why = fileError(error);
-        io.stderr.write(`${program}: ${file}: ${options.has("check") && why === "Is a directory" ? "read error" : why}\n`);
+        io.stderr.write(`${program}: ${named(file)}: ${options.has("check") && why === "Is a directory" ? "read error" : why}\n`);
         code = 1;
       }
       if (io.signal.aborted) return 130;
@@ -129,7 +131,7 @@ async function check(program: string, algorithm: Algorithm, from: string, option
     } catch (error) {
       const why = fileError(error);
       if (why === "No such file or directory" && options.has("ignore-missing")) continue;
-      complain(`${entry.file}: ${why}`);
+      complain(`${named(entry.file)}: ${why}`);
       tell(entry.file, "FAILED open or read");
       count.unreadable++;
     }
@@ -152,4 +154,6 @@ function warnings({ wrong, unreadable, malformed }: Readonly<Record<"wrong" | "u
   ];
 }
 
-export const commands: Commands = Object.fromEntries(Object.entries(ALGORITHMS).map(([program, algorithm]) => [program, digest(program, algorithm)]));
+export const commands: Commands = Object.fromEntries(
+  Object.entries(ALGORITHMS).map(([program, algorithm]) => [program, explained(`${program} [OPTION]... [FILE]...`, OPTIONS, digest(program, algorithm))]),
+);

@@ -3,6 +3,8 @@ import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { piecesOf } from "../../../programs/text/input.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained } from "./help.ts";
+import { named } from "./quoted.ts";
 
 /** Takes the bytes as they come, and then says what it made of them. */
 interface Counter {
@@ -58,7 +60,7 @@ function systemV(): Counter {
 const SUM = "sysv,s r";
 
 function counting(program: string, table: string, counter: (options: Arguments) => Counter): ShellCommand {
-  return async (io) => {
+  return explained(`${program} [OPTION]... [FILE]...`, table, async (io) => {
     const options = new Arguments(io.argv, table);
     const wrong = options.misuse(program);
     if (wrong !== undefined) {
@@ -76,12 +78,12 @@ function counting(program: string, table: string, counter: (options: Arguments) 
         }
         io.stdout.write(`${counts.line(size, options.words.length === 0 ? "" : file)}\n`);
       } catch (error) {
-        io.stderr.write(`${program}: ${file}: ${fileError(error)}\n`);
+        io.stderr.write(`${program}: ${named(file)}: ${fileError(error)}\n`);
         code = 1;
       }
     }
     return code;
-  };
+  });
 }
 
 export const commands: Commands = {

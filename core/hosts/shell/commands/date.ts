@@ -10,6 +10,7 @@ import { statSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { linesOf, piecesOf } from "../../../programs/text/input.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained } from "./help.ts";
 
 /** @returns undefined where it is no date */
 export function timeOf(words: string, now: Date): Date | undefined {
@@ -111,4 +112,4 @@ const date: ShellCommand = (io, shell) => {
   return Promise.resolve(sets ? 1 : 0);
 };
 
-export const commands: Commands = { date };
+export const commands: Commands = { date: explained("date [OPTION]... [+FORMAT]", OPTIONS, date) };

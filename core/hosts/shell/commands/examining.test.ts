@@ -103,6 +103,16 @@ describe("no option is passed over", () => {
     expect(await said(`for name in ${names.join(" ")}; do timeout 20 $name --frob-nicate > /dev/null 2>&1 && echo $name; done < /dev/null`)).toBe("");
   });
 
+  it("and who points to its --help has one", async () => {
+    const names = [...ownCommands.keys()].filter((name) => !TAKE_ANY.test(name));
+    const pointing = await said(
+      `for name in ${names.join(" ")}; do timeout 20 $name --frob-nicate 2>&1 | grep -qe "$name --help" && echo $name; done < /dev/null`,
+    );
+    const asked = [...pointing.trim().split("\n"), "systemctl", "journalctl", "hostnamectl", "systemd-run", "rsync", "wget", "find", "sleep"];
+    expect(asked.length).toBeGreaterThan(80);
+    expect(await said(`for name in ${asked.join(" ")}; do $name --help 2> /dev/null | grep -q "^Usage:.$name " || echo $name; done < /dev/null`)).toBe("");
+  });
+
   it("ps e shows the variables of a process to its user and to root", async () => {
     world.host("m1")!.processes = () => [{ pid: 100, user: "root", state: "S", startedAt: 0, command: "/bin/etcd -x", environment: { ETCD_NAME: "m1" } }];
     expect(await said("ps ewwh -o args 100; useradd jane; su jane -c 'ps ech -o args 100'")).toBe("/bin/etcd -x ETCD_NAME=m1\netcd\n");

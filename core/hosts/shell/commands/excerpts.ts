@@ -8,6 +8,7 @@ import { piecesOf } from "./pieces.ts";
 import { allProcesses } from "../process-list.ts";
 import { quoted } from "./quoted.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained } from "./help.ts";
 
 const NEWLINE = 0x0a;
 const FOLLOW_MS = 200;
@@ -118,6 +119,7 @@ const headOf = (excerpt: Excerpt, sign: string): Promise<void> => (sign === "-" 
 const tailOf = (excerpt: Excerpt, sign: string): Promise<void> => (sign === "+" ? rest(excerpt) : parted(excerpt, "end"));
 
 const ENDS = "lines,n: bytes,c: sleep-interval,s: pid: quiet,q,silent verbose,v retry";
+const TAIL = `${ENDS} follow,f:: F`;
 
 function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
   return async (io, shell) => {
@@ -128,7 +130,7 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
     // the old form: -5, and tail's +5
     const old = program === "tail" ? /^(?:-(?=\d)|(?=\+\d))(\+?\d+)$/ : /^-(\d+)$/;
     const argv = io.argv.map((word, at) => (/^-[ncs]$/.test(io.argv[at - 1] ?? "") ? word : word.replace(old, "--lines=$1")));
-    const options = new Arguments(argv, program === "tail" ? `${ENDS} follow,f:: F` : ENDS);
+    const options = new Arguments(argv, program === "tail" ? TAIL : ENDS);
     const follows = options.has("follow") || options.has("F");
     if (options.problem !== undefined) return refuse(`${options.problem}\nTry '${program} --help' for more information.`);
     const pid = options.value("pid");
@@ -192,4 +194,7 @@ function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
   };
 }
 
-export const commands: Commands = { head: ends("head", headOf), tail: ends("tail", tailOf) };
+export const commands: Commands = {
+  head: explained("head [OPTION]... [FILE]...", ENDS, ends("head", headOf)),
+  tail: explained("tail [OPTION]... [FILE]...", TAIL, ends("tail", tailOf)),
+};

@@ -5,6 +5,7 @@ import { fileError } from "../../../ground/platform/system-words.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { closeSync, constants, openSync } from "../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained } from "./help.ts";
 
 const OPTIONS = "timeout,w,wait: conflict-exit-code,E: shared,s exclusive,x,e unlock,u nonblock,n,nb,nonblocking close,o no-fork,F verbose";
 
@@ -102,4 +103,4 @@ async function take(key: string, owner: object, options: Arguments, io: ProgramI
   return has;
 }
 
-export const commands: Commands = { flock };
+export const commands: Commands = { flock: explained("flock [OPTION]... FILE COMMAND [ARGUMENT]... | FILE -c LINE | DESCRIPTOR", `+${OPTIONS}`, flock) };

@@ -19,6 +19,7 @@ import {
   utimesSync,
 } from "../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained } from "./help.ts";
 
 const OPTIONS =
   "suffix,S: stdout,c,to-stdout decompress,d,uncompress force,f keep,k list,l no-name,n name,N quiet,q recursive,r rsyncable synchronous test,t " +
@@ -250,8 +251,8 @@ const absent =
   };
 
 export const commands: Commands = {
-  gzip: gzip(),
-  gunzip: gzip("-d"),
-  zcat: gzip("-dc"),
+  gzip: explained("gzip [OPTION]... [FILE]...", OPTIONS, gzip()),
+  gunzip: explained("gunzip [OPTION]... [FILE]...", OPTIONS, gzip("-d")),
+  zcat: explained("zcat [OPTION]... [FILE]...", OPTIONS, gzip("-dc")),
   ...Object.fromEntries("bzip2 bunzip2 bzcat xz unxz xzcat zstd unzstd zstdcat".split(" ").map((name) => [name, absent(name)])),
 };

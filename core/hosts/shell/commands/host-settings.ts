@@ -10,20 +10,20 @@ import { existsSync, readFileSync, writeFileSync } from "../../../ground/platfor
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import { HOSTNAME_FILE, isHostname, staticHostname } from "../kernel/hostname.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained, section } from "./help.ts";
 
 type Verb = (io: ProgramIo, shell: ShellControl, words: readonly string[], options: Arguments) => number;
 
 /** @param otherwise what it does when it is told nothing */
-const manager =
-  (name: string, table: string, otherwise: string, verbs: Readonly<Record<string, Verb>>): ShellCommand =>
-  (io, shell) => {
+const manager = (name: string, table: string, otherwise: string, verbs: Readonly<Record<string, Verb>>): ShellCommand =>
+  explained(`${name} [OPTION]... COMMAND ...${section("Commands", Object.keys(verbs))}`, table, (io, shell) => {
     const options = new Arguments(io.argv, table);
     const [verb = otherwise, ...words] = options.words;
     const run = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
     if (options.unknown === undefined && run !== undefined) return Promise.resolve(run(io, shell, words, options));
     io.stderr.write(options.unknown === undefined ? `Unknown command verb ${verb}.\n` : `${name}: unrecognized option '${options.unknown}'\n`);
     return Promise.resolve(1);
-  };
+  });
 
 /** Names stand to the right, as systemd's tables have them. */
 function table(io: ProgramIo, rows: readonly (readonly [name: string, value: string])[]): number {

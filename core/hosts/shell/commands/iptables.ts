@@ -3,6 +3,7 @@ import { hostCalled } from "../host-called.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { Arguments, Refusal } from "../../../programs/text/getopt.ts";
 import { addRule, dropped, type LinkRule, removeRules, rulesOf } from "./link-rules.ts";
+import { explained } from "./help.ts";
 
 const OPTIONS =
   "append,A: insert,I: delete,D: check,C: policy,P: new-chain,N: table,t: source,s,src: destination,d,dst: protocol,p,proto: match,m: " +
@@ -132,4 +133,4 @@ const iptables: ShellCommand = (io, shell) => {
   }
 };
 
-export const commands: Commands = { iptables };
+export const commands: Commands = { iptables: explained("iptables -A|-I|-D|-C CHAIN RULE | -L|-S|-F [CHAIN] | -P CHAIN TARGET", OPTIONS, iptables) };

@@ -7,6 +7,7 @@ import { UnitError } from "../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { unitTime } from "./unit-status.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained } from "./help.ts";
 
 const LOGGER = "tag,t: priority,p: stderr,s id,i";
 
@@ -103,4 +104,4 @@ const systemdAnalyze: ShellCommand = async (io, shell) => {
   return code;
 };
 
-export const commands: Commands = { logger, "systemd-analyze": systemdAnalyze };
+export const commands: Commands = { logger: explained("logger [OPTION]... [MESSAGE]", LOGGER, logger), "systemd-analyze": systemdAnalyze };

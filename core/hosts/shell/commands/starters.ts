@@ -2,7 +2,7 @@
 import { quote } from "../language/quote.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
-import { tellsOfItself, withHelp } from "./tool.ts";
+import { tellsOfItself, withHelp } from "./help.ts";
 
 /** Options are those in front of the command. */
 function starter(name: string, table: string, trouble: number, problem: (options: Arguments) => string | undefined): ShellCommand {

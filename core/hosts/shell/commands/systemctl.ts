@@ -9,10 +9,13 @@ import { journalText, staleWarning, statusBlock, unitPattern } from "./unit-stat
 import { currentUser } from "../../../ground/platform/rights/user.ts";
 import { signalOf } from "../language/signals.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained, section } from "./help.ts";
 
 const OPTIONS =
   "signal,s: lines,n: type,t: property,p: state: kill-whom: kill-who: output,o: drop-in: now no-pager full,l quiet,q all,a failed force,f no-legend " +
   "no-block value plain runtime system version";
+
+const WITHOUT_UNIT = "status list-units list-unit-files list-timers daemon-reload daemon-reexec reset-failed is-system-running get-default".split(" ");
 
 const systemctl: ShellCommand = async (io, shell) => {
   const options = new Arguments(io.argv, OPTIONS);
@@ -35,17 +38,7 @@ const systemctl: ShellCommand = async (io, shell) => {
   const names = given.flatMap((name) => (/[*?]/.test(name) ? awake().filter((one) => unitPattern(name).test(one)) : name));
   if (names.length === 0 && given.length > 0 && !verb.startsWith("list-")) return verb.startsWith("is-") ? 3 : 0;
   if (verb === "reboot" || verb === "poweroff" || verb === "halt") return shutDown(io, shell, verb === "reboot");
-  const needsUnit = ![
-    "list-units",
-    "list-unit-files",
-    "daemon-reload",
-    "daemon-reexec",
-    "status",
-    "reset-failed",
-    "is-system-running",
-    "list-timers",
-    "get-default",
-  ].includes(verb);
+  const needsUnit = !WITHOUT_UNIT.includes(verb);
   if (needsUnit && names.length === 0) {
     io.stderr.write(VERBS.has(verb) ? "Too few arguments.\n" : `Unknown command verb '${verb}'.\n`);
     return 1;
@@ -287,4 +280,6 @@ export async function status(io: ProgramIo, host: ShellHost, names: readonly str
   return code;
 }
 
-export const commands: Commands = { systemctl };
+const USAGE = `systemctl [OPTION]... COMMAND [UNIT]...${section("Commands", [...WITHOUT_UNIT, ...VERBS, "reboot", "poweroff", "halt"])}`;
+
+export const commands: Commands = { systemctl: explained(USAGE, OPTIONS, systemctl) };

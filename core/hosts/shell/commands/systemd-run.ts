@@ -8,6 +8,7 @@ import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { Arguments, Refusal } from "../../../programs/text/getopt.ts";
 import { mkdirSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { tool } from "./tool.ts";
+import { explained } from "./help.ts";
 
 const FOLDER = "/run/systemd/transient";
 /** of those that it waits for, ms */
@@ -97,7 +98,7 @@ async function end({ host }: ShellControl, name: string, signal: AbortSignal): P
 
 async function run(io: ProgramIo, shell: ShellControl): Promise<number> {
   const { services } = shell.host;
-  const options = new Arguments(io.argv, `+${OPTIONS} help version`);
+  const options = new Arguments(io.argv, `+${OPTIONS}`);
   if (options.problem !== undefined) throw new Refusal(options.problem, true);
   const command = options.words;
   const absent = ABSENT.find((one) => options.has(one));
@@ -146,4 +147,7 @@ const notify = tool("systemd-notify", "ready status: pid:: no-block", (call) => 
   if (call.has("ready") || call.words.includes("READY=1")) call.shell.host.notifyReady?.(call.io);
 });
 
-export const commands: Commands = { "systemd-notify": notify, "systemd-run": systemdRun };
+export const commands: Commands = {
+  "systemd-notify": notify,
+  "systemd-run": explained("systemd-run [OPTION]... COMMAND [ARGUMENT]...", `+${OPTIONS}`, systemdRun),
+};

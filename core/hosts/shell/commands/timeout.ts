@@ -3,8 +3,10 @@ import { pause } from "../../../ground/platform/pause.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 import { signalOf } from "../language/signals.ts";
+import { explained } from "./help.ts";
 
 const UNITS: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3600, d: 86_400 };
+const OPTIONS = "+preserve-status v,verbose k,kill-after: s,signal: foreground";
 const HELP = "Try 'timeout --help' for more information.\n";
 /** For a command that has been told to end. */
 const GRACE_MS = 3000;
@@ -16,7 +18,7 @@ function milliseconds(text: string): number | undefined {
 }
 
 const timeout: ShellCommand = async (io) => {
-  const options = new Arguments(io.argv, "+preserve-status v,verbose k,kill-after: s,signal: foreground");
+  const options = new Arguments(io.argv, OPTIONS);
   const failed = (message: string): number => {
     io.stderr.write(`timeout: ${message}\n${HELP}`);
     return 125;
@@ -58,4 +60,7 @@ const sleep: ShellCommand = async (io) => {
   return io.signal.aborted ? 143 : 0;
 };
 
-export const commands: Commands = { timeout, sleep };
+export const commands: Commands = {
+  timeout: explained("timeout [OPTION]... DURATION COMMAND [ARGUMENT]...", OPTIONS, timeout),
+  sleep: explained("sleep NUMBER[s|m|h|d]...", "", sleep),
+};

@@ -8,6 +8,7 @@ import { Arguments, Refusal } from "../../../programs/text/getopt.ts";
 import { piecesOf } from "./pieces.ts";
 import { named } from "./quoted.ts";
 import { Accounts } from "../accounts.ts";
+import { tellsOfItself, withHelp } from "./help.ts";
 
 export { Refusal } from "../../../programs/text/getopt.ts";
 
@@ -15,9 +16,6 @@ export { Refusal } from "../../../programs/text/getopt.ts";
 const ENDLESS_BYTES = 1024 * 1024;
 /** More, each a text of its own, would not fit into the lab's memory. */
 const LINES_MAX = 10_000_000;
-
-/** A spec that names them itself has given them a letter. */
-export const withHelp = (spec: string): string => [spec, ...["help", "version"].filter((name) => !spec.includes(`${name},`))].join(" ");
 
 export class Tool extends Arguments {
   code = 0;
@@ -128,28 +126,6 @@ export function linesOf(text: string, end = "\n"): string[] {
 
 /** GNU's diffutils say their name once more. */
 const TWICE: ReadonlySet<string> = new Set(["cmp", "diff"]);
-
-function help(name: string, spec: string): string {
-  const options = spec
-    .split(/[ +]/)
-    .filter((one) => one !== "")
-    .map(
-      (one) =>
-        `  ${one
-          .replace(/:+$/, "")
-          .split(",")
-          .map((each) => (each.length > 1 ? `--${each}` : `-${each}`))
-          .join(", ")}${one.endsWith("::") ? "[=VALUE]" : one.endsWith(":") ? " VALUE" : ""}\n`,
-    );
-  return `Usage: ${name} [OPTION]... [ARGUMENT]...\n\n${options.join("")}`;
-}
-
-/** Answers --help and --version. @returns whether one of them was given */
-export function tellsOfItself(options: Arguments, name: string, spec: string, io: ProgramIo): boolean {
-  const asked = options.last("help", "version");
-  if (asked !== undefined) io.stdout.write(options.has("help") ? help(name, spec) : `${name} (Quorum Lab)\n`);
-  return asked !== undefined;
-}
 
 /**
  * @param spec as {@link Arguments} reads it

@@ -5,6 +5,7 @@ import { uptimeLine } from "./power.ts";
 import { allProcesses } from "../process-list.ts";
 import { programName, usageOf } from "../kernel/usage.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
+import { explained } from "./help.ts";
 
 const OPTIONS = "delay,d: iterations,n: pid,p: sort-override,o: user,u: batch,b cmdline-toggle,c threads-show,H";
 const MIB = 1024 ** 2;
@@ -100,4 +101,4 @@ async function within<T>(ms: number, signal: AbortSignal, wait: (signal: AbortSi
   return Promise.race([wait(over), new Promise<undefined>((resolve) => over.addEventListener("abort", () => resolve(undefined), { once: true }))]);
 }
 
-export const commands: Commands = { top };
+export const commands: Commands = { top: explained("top [OPTION]...", OPTIONS, top) };

@@ -5,6 +5,7 @@ import { piecesOf } from "./pieces.ts";
 import { fileError } from "../../../ground/platform/system-words.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 import { named } from "./quoted.ts";
+import { explained } from "./help.ts";
 
 interface Options {
   /** ends a word; undefined: blanks, and quotes count */
@@ -158,4 +159,4 @@ const xargs: ShellCommand = async (io, shell) => {
   return status;
 };
 
-export const commands: Commands = { xargs };
+export const commands: Commands = { xargs: explained("xargs [OPTION]... [COMMAND [ARGUMENT]...]", SPEC, xargs) };

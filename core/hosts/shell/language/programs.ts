@@ -45,6 +45,9 @@ const MISSING: Readonly<Record<string, (name: string, problem: string) => string
   ),
 };
 
+/** The exit code of those that cannot write, where it is not 1: from grep that would mean "not found". */
+const UNWRITTEN: Readonly<Record<string, number>> = { awk: 2, cmp: 2, diff: 2, grep: 2, jq: 2, ls: 2, sed: 4, sort: 2 };
+
 export class Programs {
   constructor(
     private readonly host: ShellHost,
@@ -85,7 +88,7 @@ export class Programs {
       isFull = true;
       process.kill("SIGPIPE");
     };
-    const ending = (code: number): number => (isFull ? 1 : process.signal.aborted ? exitCodeOf(process.signal.reason) : code);
+    const ending = (code: number): number => (isFull ? (UNWRITTEN[argv[0]!] ?? 1) : process.signal.aborted ? exitCodeOf(process.signal.reason) : code);
     const passOn = (): void => {
       try {
         standIns.passOn();

@@ -1,7 +1,7 @@
 /** What curl is asked to send, from its command line. */
 import { readFileSync } from "../../../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
-import { Arguments } from "../../../../programs/text/getopt.ts";
+import type { Arguments } from "../../../../programs/text/getopt.ts";
 import { piecesOf, wholeOf } from "../../../../programs/text/input.ts";
 import { WebError } from "../../web/request.ts";
 
@@ -17,7 +17,7 @@ const OUTPUT =
 const WITHOUT_EFFECT =
   "no-buffer,N progress-bar,# no-progress-meter globoff,g noproxy: proto: compressed ipv4,4 disable,q http1.1 http2 tlsv1,1 tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3";
 
-export const readOptions = (argv: readonly string[]): Arguments => new Arguments(argv, [REQUEST, CONNECTION, OUTPUT, WITHOUT_EFFECT].join(" "));
+export const OPTIONS = [REQUEST, CONNECTION, OUTPUT, WITHOUT_EFFECT].join(" ");
 
 export interface Given {
   readonly options: Arguments;

@@ -2,13 +2,14 @@
 import { posix } from "node:path";
 import { pause } from "../../../../ground/platform/pause.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
-import type { Arguments } from "../../../../programs/text/getopt.ts";
+import { Arguments } from "../../../../programs/text/getopt.ts";
 import { CURL_VERSION, WebError } from "../../web/request.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { type Given, readGiven, readOptions } from "./given.ts";
+import { type Given, readGiven, OPTIONS } from "./given.ts";
 import { Report } from "./report.ts";
 import { transfer } from "./transfer.ts";
 import { lastName, wgetBy } from "./wget.ts";
+import { explained } from "../help.ts";
 
 const PASSING: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
 const DELAY_MAX_S = 600;
@@ -51,7 +52,7 @@ function misuseOf({ unknown, incomplete }: Arguments, addresses: readonly string
 }
 
 const curl: ShellCommand = async (io) => {
-  const options = readOptions(io.argv);
+  const options = new Arguments(io.argv, OPTIONS);
   if (options.has("version")) {
     io.stdout.write(`curl ${CURL_VERSION} (Quorum Lab)\nProtocols: http https\n`);
     return 0;
@@ -80,4 +81,4 @@ const curl: ShellCommand = async (io) => {
   return code;
 };
 
-export const commands: Commands = { curl, wget: wgetBy(curl) };
+export const commands: Commands = { curl: explained("curl [OPTION]... URL...", OPTIONS, curl), wget: wgetBy(curl) };

@@ -2,6 +2,7 @@
 import { mkdirSync, readFileSync } from "../../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../../programs/text/getopt.ts";
 import type { ShellCommand } from "../command.ts";
+import { explained } from "../help.ts";
 
 /** Its options with curl's for them. */
 const PASSED: Readonly<Record<string, string>> = {
@@ -18,15 +19,18 @@ const PASSED: Readonly<Record<string, string>> = {
 };
 const OWN = "input-file,i: output-document,O: directory-prefix,P: quiet,q server-response,S post-file,body-file:";
 const WITHOUT_EFFECT = "tries,t: show-progress progress: https-only timestamping,N continue,c no-proxy no-verbose n:";
+const OPTIONS = [...Object.keys(PASSED), OWN, WITHOUT_EFFECT].join(" ");
 
 const [FILE_ERROR, NETWORK_ERROR, TLS_ERROR, SERVER_ERROR] = [3, 4, 5, 8];
 const CODES: Readonly<Record<number, number>> = { 22: SERVER_ERROR, 23: FILE_ERROR, 26: FILE_ERROR, 60: TLS_ERROR };
 
 export const lastName = (address: string): string => address.split(/[?#]/)[0]!.split("/").at(-1)!;
 
-export function wgetBy(curl: ShellCommand): ShellCommand {
+export const wgetBy = (curl: ShellCommand): ShellCommand => explained("wget [OPTION]... [URL]...", OPTIONS, wget(curl));
+
+function wget(curl: ShellCommand): ShellCommand {
   return async (io, shell) => {
-    const options = new Arguments(io.argv, [...Object.keys(PASSED), OWN, WITHOUT_EFFECT].join(" "));
+    const options = new Arguments(io.argv, OPTIONS);
     const list = options.value("input-file");
     const urls = [...options.words, ...(list === undefined ? [] : readFileSync(io.path(list), "utf8").split(/\s+/).filter(Boolean))];
     if (options.problem !== undefined || urls.length === 0) {

@@ -10,6 +10,7 @@ import { Accounts } from "../../accounts.ts";
 import { fileError } from "../../../../ground/platform/system-words.ts";
 import type { FileInfo } from "../../host-file-system.ts";
 import { whyAbsent } from "../../../../programs/why-absent.ts";
+import { explained, section } from "../help.ts";
 
 /** Most arguments of one command of `-exec ... +`. */
 const GATHERED_MAX = 5000;
@@ -122,4 +123,14 @@ const find: ShellCommand = async (io, shell) => {
   return io.signal.aborted ? 130 : code;
 };
 
-export const commands: Commands = { find };
+const USAGE =
+  "find [-H|-L|-P] [FOLDER]... [EXPRESSION]" +
+  section("Options", ["-maxdepth -mindepth -depth -daystart -xdev -regextype"]) +
+  section("Tests", [
+    "-name -iname -path -ipath -regex -iregex -lname -type -xtype -size -empty -mtime -ctime -atime -mmin -cmin -amin -newer -newermt -perm -user -group",
+    "-uid -gid -nouser -nogroup -readable -writable -executable -links -inum -samefile -true -false",
+  ]) +
+  section("Actions", ["-print -print0 -printf -ls -delete -exec -execdir -ok -prune -quit"]) +
+  section("Operators", ["( ) ! -not -a -and -o -or"]);
+
+export const commands: Commands = { find: explained(USAGE, "+", find) };

@@ -6,10 +6,11 @@ import { Accounts } from "../../accounts.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { filledIn, isFolder, locate, type Place } from "../remote-place.ts";
 import { Filters } from "./filters.ts";
-import { Options, RsyncError } from "./options.ts";
+import { HEEDED, Options, RsyncError } from "./options.ts";
 import { type Destination, Receiver } from "./receiver.ts";
 import { Report } from "./report.ts";
 import { Sender } from "./sender.ts";
+import { explained } from "../help.ts";
 
 const VERSION = "3.2.7";
 const ENDS = {
@@ -130,4 +131,4 @@ const rsync: ShellCommand = async (io, shell) => {
   }
 };
 
-export const commands: Commands = { rsync };
+export const commands: Commands = { rsync: explained("rsync [OPTION]... [HOST:]SOURCE... [HOST:]TARGET", HEEDED, rsync) };

@@ -13,7 +13,7 @@ export class RsyncError extends Error {
   }
 }
 
-const HEEDED =
+export const HEEDED =
   "archive,a recursive,r dirs,d links,l perms,p times,t group,g owner,o copy-links,L relative,R prune-empty-dirs,m mkpath chmod: " +
   "no-recursive,no-r no-links,no-l no-perms,no-p no-times,no-t no-group,no-g no-owner,no-o omit-dir-times,O " +
   "verbose,v quiet,q itemize-changes,i progress,P human-readable,h dry-run,n version,V " +

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { Arguments as Options } from "../../../../programs/text/getopt.ts";
 
-const SPEC =
+export const SPEC =
   "create,c extract,x,get list,t append,r update,u compare,d,diff gzip,z,gunzip,ungzip auto-compress,a verbose,v to-stdout,O absolute-names,P " +
   "preserve-permissions,p,same-permissions keep-old-files,k skip-old-files overwrite unlink-first,U touch,m dereference,h sparse,S recursion " +
   "no-recursion remove-files numeric-owner same-owner no-same-owner,o no-same-permissions one-file-system ignore-failed-read wildcards no-wildcards " +

@@ -6,11 +6,12 @@ import { fileError } from "../../../../ground/platform/system-words.ts";
 import { ArchiveError, CutArchiveError } from "../../tar-archive.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf } from "../../../../programs/text/input.ts";
-import { type Arguments, type Member, Misuse, readArguments } from "./arguments.ts";
+import { SPEC, type Arguments, type Member, Misuse, readArguments } from "./arguments.ts";
 import { pack } from "./pack.ts";
 import { Fatal, Run } from "./run.ts";
 import { unpack } from "./unpack.ts";
 import { readFileSync } from "../../../../ground/platform/rights/fs.ts";
+import { explained } from "../help.ts";
 
 const USAGE = "Try 'tar --help' or 'tar --usage' for more information.";
 const PREVIOUS = "Exiting with failure status due to previous errors";
@@ -99,4 +100,4 @@ async function named(io: ProgramIo, asked: Arguments): Promise<readonly Member[]
   return members;
 }
 
-export const commands: Commands = { tar };
+export const commands: Commands = { tar: explained("tar -c|-x|-t|-r|-u|-d [OPTION]... [FILE]...", SPEC, tar) };
