@@ -119,8 +119,9 @@ describe.skipIf(realEtcdctl === undefined)(`members that come and go (${needsPee
   it("one member goes on alone when the others are lost and it is forced to", async () => {
     await cluster.startNew([false, false, false]);
     await etcdctl(cluster.endpoints, "put", "kept", "yes");
-    // what a member does not know to be committed it drops: the database must have it, which takes up to 100 ms
-    await new Promise((resolve) => setTimeout(resolve, 1000));
+    // what a member does not know to be committed it drops: its database must have it, and one that is defragmented does
+    await etcdctl([cluster.members[0]!.clientUrl], "get", "kept");
+    await etcdctl([cluster.members[0]!.clientUrl], "defrag");
     await Promise.all(cluster.members.map((member) => member.stop("SIGKILL")));
     const [survivor] = cluster.members;
     await survivor!.start(cluster.initialCluster, "new", ["--force-new-cluster"]);
