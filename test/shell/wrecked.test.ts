@@ -24,6 +24,9 @@ echo "the kubelet says why"
 rm -rf /etc; touch /etc
 while running etcd; do sleep 0.2; done
 echo "no manifests, no pods"
+rm -rf /tmp; touch /tmp
+(cat <(echo a)) 2>&1 | grep -o "cannot make pipe.*"
+sort -o /dev/null /tmp 2> /dev/null; cp /dev/null /tmp && echo "files are emptied"
 rm -rf /*
 echo alive
 `;
@@ -37,7 +40,7 @@ describe.skipIf(missing.length > 0)(`a host whose files are wrecked${needs}`, ()
     expect(await run("lab", "create", "one", "--template", "kubeadm", "--members", "1")).toMatchObject({ code: 0 });
     expect(await run("sh", "--lab", "one", "-c", SCRIPT)).toMatchObject({
       code: 0,
-      out: "logs are read: 0\n1\nthe kubelet says why\nno manifests, no pods\nalive\n",
+      out: "logs are read: 0\n1\nthe kubelet says why\nno manifests, no pods\ncannot make pipe in /tmp: Not a directory\nfiles are emptied\nalive\n",
     });
     expect(await run("sh", "--lab", "one", "-c", "cat /etc/hostname")).toMatchObject({ code: 0, out: "m1\n" });
   });

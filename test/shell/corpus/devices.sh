@@ -52,8 +52,9 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyou
 openssl req -new -key k -subj /CN=a -out r
 echo subjectAltName=DNS:a | openssl x509 -req -in r -CA c -CAkey k -extfile /dev/stdin 2> /dev/null | openssl x509 -noout -ext subjectAltName
 rm -f k c r c.srl
-### a lock on a descriptor's name, and on nothing
-flock /dev/null echo held
+### a link to nothing is copied and packed as a link
+mkdir a; ln -s /dev/null a/masked.service; cp -a a b; tar cf - a | tar xf - --transform s/a/d/; rsync -a a/ e; diff -r a b
+for one in b d e; do readlink $one/m*sked.service; done; grep -r x a; rm -r a b d e
 ### rsync's lists from devices
 mkdir a; echo x > a/f; echo y > a/g
 echo f | rsync -a --exclude-from=/dev/stdin a/ b; echo f | rsync -a --files-from=/dev/stdin a c; rsync -a --exclude-from /dev/null a/ d

@@ -1,8 +1,17 @@
 /** Files that stand in for the pipes of `<(...)` and `>(...)` and for devices, named as bash names them where there is no /dev/fd. */
 import { randomBytes } from "node:crypto";
+import { closeSync, existsSync, openSync, rmSync } from "../../../ground/platform/rights/fs.ts";
+import { fileError } from "../../../ground/platform/system-words.ts";
 import type { HostFiles } from "../world.ts";
+import { ShellError } from "./jumps.ts";
 import { type OpenFile, realFile } from "./streams.ts";
-import { closeSync, openSync, rmSync } from "../../../ground/platform/rights/fs.ts";
+
+interface Made {
+  readonly name: string;
+  readonly path: string;
+  /** open for writing */
+  readonly file: number;
+}
 
 export class ScratchFiles {
   private readonly made: string[] = [];
@@ -16,25 +25,23 @@ export class ScratchFiles {
 
   /** @param fill writes the file, before the command that reads it begins */
   async filled(fill: (file: OpenFile) => Promise<unknown>): Promise<string> {
-    const { name, path } = this.make();
-    await fill(realFile(openSync(path, "w", 0o600), false, true));
+    const { name, file } = this.pipe();
+    await fill(realFile(file, false, true));
     return name;
   }
 
   /** @param read gets the file when the command has written it */
   toRead(read: (file: OpenFile) => Promise<unknown>): Promise<string> {
-    const { name, path } = this.make();
-    realFile(openSync(path, "w", 0o600), false, true)
-      .hold()
-      .release();
+    const { name, path, file } = this.pipe();
+    closeSync(file);
     this.later.push(() => read(realFile(openSync(path, "r"), true, false)));
     return Promise.resolve(name);
   }
 
   /** @returns the real path of one with nothing in it */
   blank(): string {
-    const { path } = this.make();
-    closeSync(openSync(path, "w"));
+    const { path, file } = this.make(0o666);
+    closeSync(file);
     return path;
   }
 
@@ -44,13 +51,23 @@ export class ScratchFiles {
   }
 
   remove(): void {
-    for (const path of this.made.splice(0)) rmSync(path, { force: true });
+    // root may have made a file of /tmp
+    for (const path of this.made.splice(0)) if (existsSync(path)) rmSync(path, { force: true });
   }
 
-  private make(): { readonly name: string; readonly path: string } {
+  private pipe(): Made {
+    try {
+      return this.make(0o600);
+    } catch (error) {
+      throw new ShellError(`cannot make pipe in /tmp: ${fileError(error)}`);
+    }
+  }
+
+  private make(mode: number): Made {
     const name = `/tmp/sh-np.${randomBytes(4).toString("hex")}`;
     const path = this.files.real(name);
+    const file = openSync(path, "w", mode);
     this.made.push(path);
-    return { name, path };
+    return { name, path, file };
   }
 }

@@ -12,8 +12,10 @@ import { type OpenFile, realFile } from "./streams.ts";
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
 
-/** They are about names, and open nothing. */
-const NAMING = words("chgrp chmod chown df du file find findmnt fuser ln ls lsof mkdir mountpoint namei readlink realpath rm rmdir stat systemctl unlink");
+/** They are about names, and open nothing; and a lock on a stand-in would keep nobody out. */
+const NAMING = words(
+  "chgrp chmod chown df du file find findmnt flock fuser ln ls lsof mkdir mountpoint namei readlink realpath rm rmdir stat systemctl unlink",
+);
 
 /** They get all of /dev/stdin before they begin. Others read it as it comes, or hand it on to a program that they start. */
 const READING_WHOLE = words("auger cfssl cfssljson cp crontab curl etcdutl haproxy kubeadm kubectl logrotate openssl rsync ssh-keygen tar wget");

@@ -47,7 +47,8 @@ export class Run {
     return isAbsolute(target) ? this.files.shown(target) : target;
   }
   targetStored(target: string): string {
-    return target.startsWith("/") && !linksAreFiles ? unfollowed(this.io, target) : target;
+    // by the tree, as a masked unit leads to /dev/null and not to what stands in for it
+    return target.startsWith("/") && !linksAreFiles ? unfollowed({ cwd: "/", path: (name) => this.files.real(name) }, target) : target;
   }
 
   note(text: string): void {
