@@ -49,6 +49,14 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     expect(await typed("curl -sS --cacert ca.crt https://control-1.lab.test:6443/readyz")).toMatch(/self-signed certificate[^]*\(status 60\)$/);
   });
 
+  it("keeps a key of cfssl's in a secret as it is written, under a label that OpenSSL does not know", async () => {
+    const said = await typed(`
+      echo '{"CN": "edwards", "key": {"algo": "ed25519"}}' | cfssl gencert -ca ca.crt -ca-key ca.key - 2> /dev/null | cfssljson -bare edwards
+      kubectl create secret tls edwards --cert edwards.pem --key edwards-key.pem 2>&1
+      kubectl get secret edwards -o json | jq -r '.data["tls.key"]' | base64 -d | cmp - edwards-key.pem`);
+    expect(said).toBe("secret/edwards created\n");
+  });
+
   it("keeps a client out of etcd whose certificate cfssl has revoked", async () => {
     const said = await typed(`
       for name in server ann bob; do echo "{\\"CN\\": \\"$name\\"}" | cfssl gencert -ca ca.crt -ca-key ca.key -hostname 127.0.0.1 - | cfssljson -bare $name; done

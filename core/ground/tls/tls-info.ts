@@ -105,7 +105,8 @@ function labels(pem: Buffer): string[] {
 }
 
 /** @throws TlsError where the key is not that of the certificate, or one of them is none */
-export function checkPair({ cert, key }: KeyPair): void {
+export function checkPair({ cert, key: asWritten }: KeyPair): void {
+  const key = withUsualLabel(asWritten);
   const kinds = labels(cert);
   if (kinds.length === 0) throw new TlsError("tls: failed to find any PEM data in certificate input");
   if (!kinds.includes("CERTIFICATE")) {

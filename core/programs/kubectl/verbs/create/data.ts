@@ -3,7 +3,7 @@ import { goJson } from "../../../../kubernetes/schema/go-text.ts";
 import { isUtf8 } from "node:buffer";
 import { basename, join } from "node:path/posix";
 import { readdirSync, statSync } from "../../../../ground/platform/rights/fs.ts";
-import { readPair, TlsError } from "../../../../ground/tls/tls-info.ts";
+import { checkPair, TlsError } from "../../../../ground/tls/tls-info.ts";
 import { flag, type KubectlCommand } from "../../command.ts";
 import { KubectlError } from "../../failures.ts";
 import { filled, type Json } from "../../objects/json.ts";
@@ -107,7 +107,8 @@ const tls = generator({
     const paths = [session.flags.string("cert"), session.flags.string("key")] as const;
     if (paths.includes("")) throw new KubectlError("key and cert must be specified");
     try {
-      const { cert, key } = readPair(...paths, (path) => session.read(path, `Cannot read file ${path}, `));
+      const [cert, key] = paths.map((path) => session.read(path, `Cannot read file ${path}, `)) as [Buffer, Buffer];
+      checkPair({ cert, key });
       return { data: { "tls.crt": cert.toString("base64"), "tls.key": key.toString("base64") }, type: "kubernetes.io/tls" };
     } catch (error) {
       throw error instanceof TlsError ? new KubectlError(error.message) : error;
