@@ -38,7 +38,7 @@ const COMMANDS: Readonly<Record<string, (io: ProgramIo, argv: readonly string[])
 
 export const openssl: Program = async (io) => {
   const [word = "help", ...rest] = io.argv;
-  const name = word.replace(/^--?(?=(help|version)$)/, "");
+  const name = /^--?help$/.test(word) ? "help" : word;
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
   if (command === undefined) {
     // "openssl sha256" is short for "openssl dgst -sha256"
