@@ -109,6 +109,20 @@ const PROFILES = {
   past: profile({ not_before: "2020-01-01T00:00:00Z", not_after: "2021-01-01T01:00:00+01:00" }),
   ending: profile({ not_after: "2040-06-01T00:00:00.5Z" }),
   linked: profile({ crl_url: "http://ca/list", ocsp_url: "http://ca/ocsp", issuer_urls: ["http://ca/a", "http://ca/b"], ocsp_no_check: true }),
+  ruled: profile({
+    policies: [
+      { id: "2.23.140.1.2.1" },
+      {
+        ID: "1.2.3.4",
+        Qualifiers: [
+          { type: "id-qt-cps", value: "http://ca/rules" },
+          { type: "id-qt-unotice", value: "für Übungen" },
+        ],
+      },
+    ],
+    ocsp_no_check: true,
+    lint_error_level: "reserved",
+  }),
   copying: profile({ copy_extensions: true }),
   all: profile({ usages: ["any", "code signing", "s/mime", "timestamping", "microsoft sgc", "netscape sgc", "key agreement", "decipher only"] }),
   authority: profile(AUTHORITY),
@@ -139,6 +153,8 @@ const REQUESTS: readonly unknown[] = [
   })),
   ...[{}, { expiry: "876000h", backdate: "24h" }, { pathlen: 2 }, { pathlenzero: true }, { pathlen: 1, pathlenzero: true }].map((ca) => ({ ...MEMBER, ca })),
   ...[{ expiry: "10y" }, { expiry: 10 }, { backdate: "x" }, { pathlenzero: "yes" }].map((ca) => ({ CN: "x", ca })),
+  { ...MEMBER, extensions: [{ id: [1, 2, 3, 4], critical: true, value: "BQA=" }] },
+  { ...MEMBER, extensions: [{ Id: [2, 5, 29, 17], Value: "MAOCAWE=" }] },
   { CN: "x", crl_url: "http://ca/list" },
   ...[{ hosts: "m1" }, { hosts: [1] }, { CN: true }, { names: { O: "a" } }, { names: ["a"] }, { names: [{ C: 1 }] }, { key: "rsa" }, []],
   ...[{ size: "2048" }, { size: 2.5 }].map((key) => ({ key })),
@@ -158,6 +174,7 @@ const POLICIES: readonly unknown[] = [
     profile({ usages: ["serverAuth"] }),
     profile({ usages: "signing" }),
     profile({ expiry: "0s" }),
+    profile({ policies: [{ id: "1.2.3", qualifiers: [{ type: "other" }] }] }),
     profile({ not_after: "2030-01-01" }),
     profile({ not_after: 2030 }),
     profile({ ca_constraint: { is_ca: "true" } }),

@@ -24,7 +24,7 @@ export async function newAuthority(request: Request, log: Log): Promise<Made> {
     log("ERROR", `failed to process request: ${error.message}`);
     throw error;
   });
-  return { cert: issue(csr, { key: privateKey }, policyOf(profile), log), csr, key };
+  return { cert: issue(csr, { key: privateKey }, policyOf(profile), log, request.hosts.length === 0 ? {} : { hosts: request.hosts }), csr, key };
 }
 
 function withKey(request: Request, key: KeyObject, log: Log): Required<Omit<Made, "key">> {

@@ -25,6 +25,9 @@ const AUTHORITY_INFORMATION = "1.3.6.1.5.5.7.1.1";
 const OCSP = "1.3.6.1.5.5.7.48.1";
 const ISSUERS = "1.3.6.1.5.5.7.48.2";
 const DISTRIBUTION_POINTS = "2.5.29.31";
+const POLICIES = "2.5.29.32";
+const PRACTICE_STATEMENT = "1.3.6.1.5.5.7.2.1";
+const USER_NOTICE = "1.3.6.1.5.5.7.2.2";
 
 export interface Constraints {
   readonly isAuthority: boolean;
@@ -58,6 +61,19 @@ export interface Draft extends Constraints {
 const uri = (text: string): Buffer => der(HOST.uri, Buffer.from(text));
 const listed = (oid: string, values: readonly Buffer[]): Extension[] =>
   values.length === 0 ? [] : [{ oid, critical: false, value: der(TAG.sequence, ...values) }];
+
+/** Under which rules it is given out (RFC 5280, 4.2.1.4). @returns none where the profile names none */
+export function policiesExtension({ Policies }: Profile): Extension[] {
+  const policies = Policies.map(({ ID, Qualifiers }) => {
+    const qualifiers = Qualifiers.map(({ Type, Value }) =>
+      Type === "id-qt-cps"
+        ? der(TAG.sequence, derOid(PRACTICE_STATEMENT), der(TAG.ia5String, Buffer.from(Value)))
+        : der(TAG.sequence, derOid(USER_NOTICE), der(TAG.sequence, der(TAG.utf8String, Buffer.from(Value)))),
+    );
+    return der(TAG.sequence, derOid(ID), ...(qualifiers.length === 0 ? [] : [der(TAG.sequence, ...qualifiers)]));
+  });
+  return listed(POLICIES, policies);
+}
 
 /** @param issuerId that of the key that signs, where it is another's */
 function extensionsOf({ profile, more, ...draft }: Draft, issuerId: Buffer | undefined): Extension[] {

@@ -5,7 +5,7 @@ import { UnmarshalError, type ValueOf, any, bool, int, mapOf, pointerTo, sliceOf
 import { CfsslError, notHere, numbered } from "./errors.ts";
 
 /** Parts of a profile that ask for what is not here. */
-const ELSEWHERE = { auth_key: any, remote: any, auth_remote: any, name_whitelist: any, ct_log_servers: any, policies: any, lint_error_level: any };
+const ELSEWHERE = { auth_key: any, remote: any, auth_remote: any, name_whitelist: any, ct_log_servers: any };
 
 const PROFILE = struct("config.SigningProfile", {
   usages: sliceOf(string),
@@ -20,6 +20,9 @@ const PROFILE = struct("config.SigningProfile", {
   issuer_urls: sliceOf(string),
   ocsp_no_check: bool,
   copy_extensions: bool,
+  Policies: sliceOf(
+    struct("config.CertificatePolicy", { ID: string, Qualifiers: sliceOf(struct("config.CertificatePolicyQualifier", { Type: string, Value: string })) }),
+  ),
   ...ELSEWHERE,
 });
 
@@ -90,6 +93,9 @@ function checked(profile: Profile | undefined): Profile {
   if (elsewhere !== undefined) throw notHere(`"${elsewhere}"`);
   if (profile.expiry === "") throw new CfsslError("empty expiry string");
   for (const duration of [profile.expiry, profile.backdate]) millisecondsOf(duration);
+  if (profile.Policies.some(({ ID }) => !/^\d+(\.\d+)+$/.test(ID))) throw new CfsslError("Invalid OID");
+  const kinds = profile.Policies.flatMap(({ Qualifiers }) => Qualifiers.map(({ Type }) => Type));
+  if (kinds.some((kind) => kind !== "id-qt-cps" && kind !== "id-qt-unotice")) throw new CfsslError("invalid policy qualifier type");
   return profile;
 }
 

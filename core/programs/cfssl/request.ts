@@ -2,13 +2,13 @@
 import { type KeyObject, type X509Certificate, createPublicKey } from "node:crypto";
 import { partsOf } from "../../ground/tls/certificate-parts.ts";
 import { type NamePart, attributeType, readName } from "../../ground/tls/distinguished-name.ts";
-import { basicConstraints } from "../../ground/tls/extensions.ts";
+import { EXTENSION, basicConstraints } from "../../ground/tls/extensions.ts";
 import { pem } from "../../ground/tls/self-signed.ts";
 import { signRequest } from "../../ground/tls/signed.ts";
-import { type ValueOf, any, bool, int, mapOf, pointerTo, sliceOf, string, struct, unmarshal } from "../go/unmarshal.ts";
+import { type ValueOf, bool, int, mapOf, pointerTo, sliceOf, string, struct, unmarshal } from "../go/unmarshal.ts";
 import { type Call, type Log, readInput } from "./call.ts";
 import { constraintsIn } from "./certificate.ts";
-import { CfsslError, notHere, numbered } from "./errors.ts";
+import { CfsslError, numbered } from "./errors.ts";
 import { keyText, newKey, signerBySize } from "./keys.ts";
 import { hostText, hostsExtension, hostsIn, hostsOf, subjectOf, valuesOf } from "./names.ts";
 
@@ -26,17 +26,13 @@ const REQUEST = struct("csr.CertificateRequest", {
   key: struct("csr.KeyRequest", { algo: { ...string, zero: "ecdsa" }, size: { ...int, zero: 256 } }),
   ca: pointerTo(struct("csr.CAConfig", { pathlen: int, pathlenzero: bool, expiry: string, backdate: string })),
   crl_url: string,
-  extensions: any,
+  extensions: sliceOf(struct("pkix.Extension", { Id: sliceOf(int), Critical: bool, Value: string })),
 });
 
 export type Request = ValueOf<typeof REQUEST>;
 
-/** @throws UnmarshalError, CfsslError */
-export function requestOf(text: string): Request {
-  const request = unmarshal(text, REQUEST);
-  if (request.extensions !== undefined) throw notHere('"extensions"');
-  return request;
-}
+/** @throws UnmarshalError */
+export const requestOf = (text: string): Request => unmarshal(text, REQUEST);
 
 /** Of a command whose one argument it is. */
 export async function givenRequest({ io, flags }: Call): Promise<Request> {
@@ -87,9 +83,11 @@ export const lacksSubject = ({ CN, names }: Request): boolean =>
 export function signingRequestFor(request: Request, key: KeyObject, log: Log): string {
   const subject = subjectOf(partsNamed(request), furtherParts(request));
   const { ca } = request;
+  const more = request.extensions.map(({ Id, Critical, Value }) => ({ oid: Id.join("."), critical: Critical, value: Buffer.from(Value, "base64") }));
   const extensions = [
-    ...hostsExtension(hostsOf(request.hosts)),
+    ...(more.some(({ oid }) => oid === EXTENSION.alternativeName) ? [] : hostsExtension(hostsOf(request.hosts))),
     ...(ca === undefined ? [] : [basicConstraints(true, true, pathLengthOf(ca.pathlen, ca.pathlenzero))]),
+    ...more,
   ];
   const csr = pem("CERTIFICATE REQUEST", signRequest({ subject, publicKey: createPublicKey(key), attributes: [], extensions }, signerBySize(key)));
   log("INFO", "encoded CSR");

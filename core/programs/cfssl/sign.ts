@@ -7,7 +7,7 @@ import { EXTENSION, type Extension } from "../../ground/tls/extensions.ts";
 import type { ReadRequest } from "../../ground/tls/signed.ts";
 import { unmarshal } from "../go/unmarshal.ts";
 import { type Call, type Log, print, readFile, readInput, tooManyArguments } from "./call.ts";
-import { certificateFrom, constraintsIn } from "./certificate.ts";
+import { certificateFrom, constraintsIn, policiesExtension } from "./certificate.ts";
 import { type Signer, readAuthority, signingRequestOf } from "./credentials.ts";
 import { numbered } from "./errors.ts";
 import { HOST, hostsIn, hostsOf, isKnown, subjectOf } from "./names.ts";
@@ -92,6 +92,7 @@ export function issue(csr: string, signer: Signer, policy: Policy, log: Log, wis
     profile,
     more: [
       ...(profile.copy_extensions ? request.extensions.filter(({ oid }) => oid !== EXTENSION.basicConstraints) : []),
+      ...policiesExtension(profile),
       ...(profile.ocsp_no_check ? [NO_OCSP_CHECK] : []),
     ],
   };
