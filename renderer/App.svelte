@@ -33,14 +33,18 @@
   /** one view and what belongs to it: a window of its own, or before an audience */
   const bare = $derived(alone !== null || screen.presenting);
   /** beside the view, unless that is the debrief itself */
-  const drillPane = $derived(!drills.shown || alone !== null || (view === "drills" && drills.drill?.phase === "over") ? "hidden" : preferences.get("drillSide"));
+  const drillPane = $derived(
+    !drills.shown || alone !== null || (view === "drills" && drills.drill?.phase === "over") ? "hidden" : preferences.get("drillSide"),
+  );
   /** the first page and its tours stand where a drill does; an audience is shown a tour, and not the offers */
   const guiding = $derived(alone === null && welcome.shown !== "nothing" && (!screen.presenting || welcome.shown === "tour" || welcome.asked > 0));
   const taskPane = $derived(guiding ? "left" : drillPane);
   /** beside these a narrow window has room for what is selected, and for what happened only when it is wide */
   const tight = $derived(taskPane !== "hidden" && width < (guiding ? 1500 : 1200));
   const brief = $derived(bare || tight || preferences.get("inspector") === "hidden");
-  const inspector = $derived(brief ? (screen.selection === null ? "hidden" : preferences.get("inspector") === "left" ? "left" : "right") : preferences.get("inspector"));
+  const inspector = $derived(
+    brief ? (screen.selection === null ? "hidden" : preferences.get("inspector") === "left" ? "left" : "right") : preferences.get("inspector"),
+  );
   const panes = $derived(
     arrange(
       {
@@ -139,13 +143,21 @@
     {#if alone === "terminal"}
       <Dock {stale} at="main" size={0} max={0} />
     {:else}
-    <main class:stale>
-      {#if untold}<NotThen name={text.views[view]} />{:else if view === "cluster"}<ClusterView />{:else}<Later load={viewParts[view]} />{/if}
-    </main>
+      <main class:stale>
+        {#if untold}<NotThen name={text.views[view]} />{:else if view === "cluster"}<ClusterView />{:else}<Later load={viewParts[view]} />{/if}
+      </main>
     {/if}
     {#if taskPane !== "hidden"}
       <section class="drill {taskPane}" data-pane="drill" aria-label={guiding ? text.actions.welcome : text.side.drill} class:stale>
-        <Splitter label={guiding ? text.side.resizeWelcome : text.side.resizeDrill} axis="x" value={panes.drill} min={DRILL_MIN} max={panes.drillMax} edge={taskPane === "left" ? "end" : "start"} onchange={(value) => preferences.set("drillWidth", value)} />
+        <Splitter
+          label={guiding ? text.side.resizeWelcome : text.side.resizeDrill}
+          axis="x"
+          value={panes.drill}
+          min={DRILL_MIN}
+          max={panes.drillMax}
+          edge={taskPane === "left" ? "end" : "start"}
+          onchange={(value) => preferences.set("drillWidth", value)}
+        />
         <Later load={guiding ? welcomePart : drillPart} />
       </section>
     {/if}
@@ -163,15 +175,53 @@
 {#if screen.presenting}<PresenterLayer />{/if}
 
 <style>
-  .frame { height: 100%; display: grid; grid-template: 44px 36px minmax(0, 1fr) / 72px minmax(0, 1fr); overflow: hidden; }
-  .work { display: grid; min-height: 0; min-width: 0; }
-  .frame.bare { grid-template: 44px minmax(0, 1fr) / minmax(0, 1fr); }
-  .frame.bare.past { grid-template: 44px 36px minmax(0, 1fr) / minmax(0, 1fr); }
+  .frame {
+    height: 100%;
+    display: grid;
+    grid-template: 44px 36px minmax(0, 1fr) / 72px minmax(0, 1fr);
+    overflow: hidden;
+  }
+  .work {
+    display: grid;
+    min-height: 0;
+    min-width: 0;
+  }
+  .frame.bare {
+    grid-template: 44px minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  .frame.bare.past {
+    grid-template: 44px 36px minmax(0, 1fr) / minmax(0, 1fr);
+  }
   /* unmistakable from afar: a frame around all of it */
-  .frame.past::after { content: ""; position: fixed; inset: 0; z-index: 20; pointer-events: none; border: 3px solid var(--warn); }
-  .drill { grid-area: drill; position: relative; min-width: 0; min-height: 0; background: var(--surface); }
-  .drill.left { border-right: 1px solid var(--line); }
-  .drill.right { border-left: 1px solid var(--line); }
-  main { grid-area: main; position: relative; min-width: 0; min-height: 0; overflow: hidden; }
-  .stale { filter: grayscale(1) opacity(.62); }
+  .frame.past::after {
+    content: "";
+    position: fixed;
+    inset: 0;
+    z-index: 20;
+    pointer-events: none;
+    border: 3px solid var(--warn);
+  }
+  .drill {
+    grid-area: drill;
+    position: relative;
+    min-width: 0;
+    min-height: 0;
+    background: var(--surface);
+  }
+  .drill.left {
+    border-right: 1px solid var(--line);
+  }
+  .drill.right {
+    border-left: 1px solid var(--line);
+  }
+  main {
+    grid-area: main;
+    position: relative;
+    min-width: 0;
+    min-height: 0;
+    overflow: hidden;
+  }
+  .stale {
+    filter: grayscale(1) opacity(0.62);
+  }
 </style>

@@ -37,12 +37,51 @@
 {/if}
 
 <style>
-  .banner { grid-area: banner; display: flex; align-items: center; gap: var(--s2); padding: 6px var(--s4); background: var(--bad-soft); color: var(--bad); border-bottom: 1px solid var(--bad); font-size: var(--t-small); min-width: 0; }
-  .then { background: var(--warn-soft); color: var(--warn); border-bottom-color: var(--warn); padding: 4px var(--s3) 4px var(--s4); }
-  .then p { display: flex; align-items: baseline; flex-wrap: wrap; gap: 0 var(--s3); min-width: 0; }
-  .mark { font-size: var(--t-title); font-variant-numeric: tabular-nums; white-space: nowrap; }
-  .then span { color: var(--ink-2); }
-  .then .note { color: var(--ink); overflow-wrap: anywhere; max-height: 60px; overflow: auto; }
-  .btn { height: 24px; }
-  .btn kbd { border-color: currentColor; color: inherit; background: none; }
+  .banner {
+    grid-area: banner;
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: 6px var(--s4);
+    background: var(--bad-soft);
+    color: var(--bad);
+    border-bottom: 1px solid var(--bad);
+    font-size: var(--t-small);
+    min-width: 0;
+  }
+  .then {
+    background: var(--warn-soft);
+    color: var(--warn);
+    border-bottom-color: var(--warn);
+    padding: 4px var(--s3) 4px var(--s4);
+  }
+  .then p {
+    display: flex;
+    align-items: baseline;
+    flex-wrap: wrap;
+    gap: 0 var(--s3);
+    min-width: 0;
+  }
+  .mark {
+    font-size: var(--t-title);
+    font-variant-numeric: tabular-nums;
+    white-space: nowrap;
+  }
+  .then span {
+    color: var(--ink-2);
+  }
+  .then .note {
+    color: var(--ink);
+    overflow-wrap: anywhere;
+    max-height: 60px;
+    overflow: auto;
+  }
+  .btn {
+    height: 24px;
+  }
+  .btn kbd {
+    border-color: currentColor;
+    color: inherit;
+    background: none;
+  }
 </style>

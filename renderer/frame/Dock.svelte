@@ -90,7 +90,9 @@
     <span class="grow"></span>
     {#if lab.past !== null}<span class="muted">{text.rewind.terminal(front)}</span>
     {:else if terminals.searching && terminals.ready && open && front !== ""}<TerminalSearch session={terminals.session(front)} />
-    {:else if open}<button class="btn quiet icon" aria-label={t.search} title="{t.search} (Ctrl Shift F)" onclick={() => terminals.openSearch()}><Icon name="search" size={14} /></button>{/if}
+    {:else if open}<button class="btn quiet icon" aria-label={t.search} title="{t.search} (Ctrl Shift F)" onclick={() => terminals.openSearch()}>
+        <Icon name="search" size={14} />
+      </button>{/if}
     {#if where !== "main"}
       <button class="btn quiet" aria-expanded={open} aria-label={open ? t.hide : t.show} onclick={() => terminals.toggle()}>
         {t.title} <kbd>Ctrl `</kbd>
@@ -110,25 +112,102 @@
 </section>
 
 <style>
-  .dock { grid-area: dock; border-top: 1px solid var(--line); background: var(--sunken); display: flex; flex-direction: column; min-height: 0; min-width: 0; position: relative; }
-  .dock.at-main { grid-area: main; }
-  .dock.at-right { border-top: 0; border-left: 1px solid var(--line); }
-  .head { display: flex; align-items: center; height: 32px; padding: 0 var(--s2); border-bottom: 1px solid var(--line); flex: none; font-size: var(--t-small); min-width: 0; }
-  .tabs { display: flex; align-self: stretch; gap: 2px; }
-  .tabs button { display: flex; align-items: center; gap: 6px; padding: 0 10px; color: var(--ink-2); position: relative; }
-  .tabs button:hover { color: var(--ink); }
-  .tabs button[aria-selected="true"] { color: var(--ink); font-weight: 500; }
-  .tabs button[aria-selected="true"]::after { content: ""; position: absolute; left: 8px; right: 8px; bottom: -1px; height: 2px; background: var(--accent); }
-  .tabs button:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); }
-  .dot { width: 6px; height: 6px; }
-  .dot.led { color: var(--tc-line); }
-  .btn { height: 24px; }
-  .pane { flex: 1; min-height: 0; padding: var(--s2) 0 var(--s1) var(--s4); }
-  .home { height: 100%; min-width: 0; overflow: hidden; }
-  .home :global(.xterm-home) { height: 100%; }
-  .home :global(.xterm) { height: 100%; }
-  .home :global(.xterm .xterm-viewport) { background: none; overflow: hidden; }
-  .tabs.stale .dot { color: var(--ink-3); }
-  .pane.stale { filter: grayscale(1) opacity(.62); }
-  .none { padding: var(--s3) var(--s4); }
+  .dock {
+    grid-area: dock;
+    border-top: 1px solid var(--line);
+    background: var(--sunken);
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+    position: relative;
+  }
+  .dock.at-main {
+    grid-area: main;
+  }
+  .dock.at-right {
+    border-top: 0;
+    border-left: 1px solid var(--line);
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    height: 32px;
+    padding: 0 var(--s2);
+    border-bottom: 1px solid var(--line);
+    flex: none;
+    font-size: var(--t-small);
+    min-width: 0;
+  }
+  .tabs {
+    display: flex;
+    align-self: stretch;
+    gap: 2px;
+  }
+  .tabs button {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    padding: 0 10px;
+    color: var(--ink-2);
+    position: relative;
+  }
+  .tabs button:hover {
+    color: var(--ink);
+  }
+  .tabs button[aria-selected="true"] {
+    color: var(--ink);
+    font-weight: 500;
+  }
+  .tabs button[aria-selected="true"]::after {
+    content: "";
+    position: absolute;
+    left: 8px;
+    right: 8px;
+    bottom: -1px;
+    height: 2px;
+    background: var(--accent);
+  }
+  .tabs button:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .dot {
+    width: 6px;
+    height: 6px;
+  }
+  .dot.led {
+    color: var(--tc-line);
+  }
+  .btn {
+    height: 24px;
+  }
+  .pane {
+    flex: 1;
+    min-height: 0;
+    padding: var(--s2) 0 var(--s1) var(--s4);
+  }
+  .home {
+    height: 100%;
+    min-width: 0;
+    overflow: hidden;
+  }
+  .home :global(.xterm-home) {
+    height: 100%;
+  }
+  .home :global(.xterm) {
+    height: 100%;
+  }
+  .home :global(.xterm .xterm-viewport) {
+    background: none;
+    overflow: hidden;
+  }
+  .tabs.stale .dot {
+    color: var(--ink-3);
+  }
+  .pane.stale {
+    filter: grayscale(1) opacity(0.62);
+  }
+  .none {
+    padding: var(--s3) var(--s4);
+  }
 </style>

@@ -9,7 +9,18 @@
 </script>
 
 <section aria-label={text.faults.title} data-testid="faults">
-  <div class="pane-head"><h2>{text.faults.title}</h2>{#if lab.faultRows.length > 0}<span class="count">{lab.faultRows.length}</span>{/if}<span class="grow"></span><button class="btn quiet" aria-haspopup="dialog" disabled={breakAction().blocked !== ""} data-testid="break" onclick={() => breakAction().run()}>{text.faults.more} <kbd>B</kbd></button></div>
+  <div class="pane-head">
+    <h2>{text.faults.title}</h2>
+    {#if lab.faultRows.length > 0}<span class="count">{lab.faultRows.length}</span>{/if}<span class="grow"></span><button
+      class="btn quiet"
+      aria-haspopup="dialog"
+      disabled={breakAction().blocked !== ""}
+      data-testid="break"
+      onclick={() => breakAction().run()}
+    >
+      {text.faults.more} <kbd>B</kbd>
+    </button>
+  </div>
   {#if lab.faults.length === 0}
     <p class="muted small">{text.faults.none}</p>
   {:else}
@@ -21,7 +32,9 @@
           <span class="badge {isHard(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
           <span class="grow words" title={words}>{words}</span>
           <span class="mono faint age">{span(screen.now - fault.since)}</span>
-          <button class="btn quiet" aria-label={text.faults.undoOf(words)} disabled={!lab.connected} onclick={() => row.faults.forEach(undoFault)}>{text.faults.undo}</button>
+          <button class="btn quiet" aria-label={text.faults.undoOf(words)} disabled={!lab.connected} onclick={() => row.faults.forEach(undoFault)}>
+            {text.faults.undo}
+          </button>
         </li>
       {/each}
     </ul>
@@ -29,11 +42,39 @@
 </section>
 
 <style>
-  section { flex: none; display: flex; flex-direction: column; max-height: 38%; min-height: 84px; border-top: 1px solid var(--line); }
-  p { padding: 0 var(--s4) var(--s3); }
-  ul { padding-bottom: var(--s2); }
-  li { display: flex; align-items: center; gap: var(--s2); padding: 3px var(--s1) 3px var(--s4); font-size: var(--t-small); line-height: var(--lh-tight); min-height: 30px; }
+  section {
+    flex: none;
+    display: flex;
+    flex-direction: column;
+    max-height: 38%;
+    min-height: 84px;
+    border-top: 1px solid var(--line);
+  }
+  p {
+    padding: 0 var(--s4) var(--s3);
+  }
+  ul {
+    padding-bottom: var(--s2);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: 3px var(--s1) 3px var(--s4);
+    font-size: var(--t-small);
+    line-height: var(--lh-tight);
+    min-height: 30px;
+  }
   /* some end with paths, which are wider than the column: the timeline has them whole */
-  .words { overflow-wrap: anywhere; overflow: hidden; display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 3; line-clamp: 3; }
-  .age { font-size: 11px; }
+  .words {
+    overflow-wrap: anywhere;
+    overflow: hidden;
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 3;
+    line-clamp: 3;
+  }
+  .age {
+    font-size: 11px;
+  }
 </style>

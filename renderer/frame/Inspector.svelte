@@ -41,9 +41,30 @@
 </aside>
 
 <style>
-  aside { grid-area: side; position: relative; border-left: 1px solid var(--line); background: var(--surface); display: flex; flex-direction: column; min-height: 0; min-width: 0; }
-  aside.left { border-left: 0; border-right: 1px solid var(--line); }
-  .details { flex: 0 1 auto; max-height: 72%; border-bottom: 1px solid var(--line); }
-  .details.tall { flex: 1 1 0; max-height: none; }
-  .stale > :global(:not(.splitter)) { filter: grayscale(1) opacity(.62); }
+  aside {
+    grid-area: side;
+    position: relative;
+    border-left: 1px solid var(--line);
+    background: var(--surface);
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+  }
+  aside.left {
+    border-left: 0;
+    border-right: 1px solid var(--line);
+  }
+  .details {
+    flex: 0 1 auto;
+    max-height: 72%;
+    border-bottom: 1px solid var(--line);
+  }
+  .details.tall {
+    flex: 1 1 0;
+    max-height: none;
+  }
+  .stale > :global(:not(.splitter)) {
+    filter: grayscale(1) opacity(0.62);
+  }
 </style>

@@ -15,9 +15,37 @@
 </div>
 
 <style>
-  .notices { position: fixed; left: 88px; bottom: 16px; z-index: 25; display: grid; gap: var(--s2); width: 420px; max-width: calc(100vw - 120px); pointer-events: none; }
-  .notice { pointer-events: auto; display: flex; align-items: center; gap: var(--s2); padding: var(--s1) var(--s1) var(--s1) var(--s3); background: var(--raised); border: 1px solid var(--line-strong); border-radius: 8px; box-shadow: var(--shadow); font-size: var(--t-small); }
-  .notice.bad { border-color: var(--bad); }
-  .notice.bad p { color: var(--bad); }
-  p { flex: 1; overflow-wrap: anywhere; }
+  .notices {
+    position: fixed;
+    left: 88px;
+    bottom: 16px;
+    z-index: 25;
+    display: grid;
+    gap: var(--s2);
+    width: 420px;
+    max-width: calc(100vw - 120px);
+    pointer-events: none;
+  }
+  .notice {
+    pointer-events: auto;
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s1) var(--s1) var(--s1) var(--s3);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: 8px;
+    box-shadow: var(--shadow);
+    font-size: var(--t-small);
+  }
+  .notice.bad {
+    border-color: var(--bad);
+  }
+  .notice.bad p {
+    color: var(--bad);
+  }
+  p {
+    flex: 1;
+    overflow-wrap: anywhere;
+  }
 </style>

@@ -47,17 +47,66 @@
 
 <div class="layer" aria-hidden="true" data-testid="presenter">
   {#if screen.laser}
-    {#each trail as place, at (at)}<i class="light" style:translate="{place.x}px {place.y}px" style:scale={1 - at / TRAIL} style:opacity={1 - at / TRAIL}></i>{/each}
+    {#each trail as place, at (at)}<i class="light" style:translate="{place.x}px {place.y}px" style:scale={1 - at / TRAIL} style:opacity={1 - at / TRAIL}
+      ></i>{/each}
   {/if}
   <p class="leave">{text.presenter.leave}</p>
-  <div class="keys" data-testid="pressed">{#each pressed as key (key.id)}<kbd>{key.words}</kbd>{/each}</div>
+  <div class="keys" data-testid="pressed">
+    {#each pressed as key (key.id)}<kbd>{key.words}</kbd>{/each}
+  </div>
 </div>
 
 <style>
-  .layer { position: fixed; inset: 0; z-index: 60; pointer-events: none; overflow: hidden; }
-  .light { position: absolute; left: -9px; top: -9px; width: 18px; height: 18px; border-radius: 50%; background: var(--laser); box-shadow: 0 0 18px 6px var(--laser-glow); }
-  .keys { position: absolute; left: 50%; bottom: 28px; translate: -50% 0; display: flex; gap: 10px; }
-  kbd { font: 600 26px/48px var(--sans); min-width: 48px; padding: 0 14px; border-radius: 8px; color: var(--ink); background: var(--raised); border: 1px solid var(--line-strong); box-shadow: var(--shadow); }
-  .leave { position: absolute; right: 12px; bottom: 8px; font-size: var(--t-micro); color: var(--ink-3); animation: away 6s forwards; }
-  @keyframes away { 0%, 70% { opacity: 1; } 100% { opacity: 0; } }
+  .layer {
+    position: fixed;
+    inset: 0;
+    z-index: 60;
+    pointer-events: none;
+    overflow: hidden;
+  }
+  .light {
+    position: absolute;
+    left: -9px;
+    top: -9px;
+    width: 18px;
+    height: 18px;
+    border-radius: 50%;
+    background: var(--laser);
+    box-shadow: 0 0 18px 6px var(--laser-glow);
+  }
+  .keys {
+    position: absolute;
+    left: 50%;
+    bottom: 28px;
+    translate: -50% 0;
+    display: flex;
+    gap: 10px;
+  }
+  kbd {
+    font: 600 26px/48px var(--sans);
+    min-width: 48px;
+    padding: 0 14px;
+    border-radius: 8px;
+    color: var(--ink);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    box-shadow: var(--shadow);
+  }
+  .leave {
+    position: absolute;
+    right: 12px;
+    bottom: 8px;
+    font-size: var(--t-micro);
+    color: var(--ink-3);
+    animation: away 6s forwards;
+  }
+  @keyframes away {
+    0%,
+    70% {
+      opacity: 1;
+    }
+    100% {
+      opacity: 0;
+    }
+  }
 </style>

@@ -24,20 +24,72 @@
     </svg>
   </div>
   {#each views as view, at (view)}
-    <button aria-current={current === view ? "page" : undefined} title="{text.views[view]} ({at + 1}). {text.windows.hint}" data-testid="view-{view}" onclick={() => preferences.set("view", view)} oncontextmenu={(event) => openMenu(event, view)}>
+    <button
+      aria-current={current === view ? "page" : undefined}
+      title="{text.views[view]} ({at + 1}). {text.windows.hint}"
+      data-testid="view-{view}"
+      onclick={() => preferences.set("view", view)}
+      oncontextmenu={(event) => openMenu(event, view)}
+    >
       <Icon name={view} size={18} />{text.views[view]}
     </button>
   {/each}
-  <button class="push" title={text.actions.welcome} aria-expanded={welcome.shown === "page"} data-testid="welcome-open" onclick={() => (welcome.shown === "page" ? welcome.close() : welcome.open())}><Icon name="hint" size={18} />{text.rail.welcome}</button>
+  <button
+    class="push"
+    title={text.actions.welcome}
+    aria-expanded={welcome.shown === "page"}
+    data-testid="welcome-open"
+    onclick={() => (welcome.shown === "page" ? welcome.close() : welcome.open())}
+  >
+    <Icon name="hint" size={18} />{text.rail.welcome}
+  </button>
   <button aria-haspopup="dialog" onclick={() => (screen.dialog = { kind: "settings" })}><Icon name="settings" size={18} />{text.rail.settings}</button>
 </nav>
 
 <style>
-  nav { grid-row: 1 / -1; display: flex; flex-direction: column; border-right: 1px solid var(--line); padding: 0 var(--s1) var(--s2); gap: 2px; }
-  .mark { height: 44px; display: grid; place-items: center; margin-bottom: var(--s1); color: var(--accent); }
-  button { display: grid; justify-items: center; align-content: center; gap: var(--s1); height: 52px; border-radius: var(--radius); color: var(--ink-2); font-size: var(--t-micro); line-height: 12px; letter-spacing: -.2px; transition: background var(--change), color var(--change); }
-  button:hover { background: var(--hover); color: var(--ink); }
-  button[aria-current] { background: var(--accent-soft); color: var(--accent); font-weight: 500; }
-  button:focus-visible { border-radius: var(--radius); }
-  .push { margin-top: auto; }
+  nav {
+    grid-row: 1 / -1;
+    display: flex;
+    flex-direction: column;
+    border-right: 1px solid var(--line);
+    padding: 0 var(--s1) var(--s2);
+    gap: 2px;
+  }
+  .mark {
+    height: 44px;
+    display: grid;
+    place-items: center;
+    margin-bottom: var(--s1);
+    color: var(--accent);
+  }
+  button {
+    display: grid;
+    justify-items: center;
+    align-content: center;
+    gap: var(--s1);
+    height: 52px;
+    border-radius: var(--radius);
+    color: var(--ink-2);
+    font-size: var(--t-micro);
+    line-height: 12px;
+    letter-spacing: -0.2px;
+    transition:
+      background var(--change),
+      color var(--change);
+  }
+  button:hover {
+    background: var(--hover);
+    color: var(--ink);
+  }
+  button[aria-current] {
+    background: var(--accent-soft);
+    color: var(--accent);
+    font-weight: 500;
+  }
+  button:focus-visible {
+    border-radius: var(--radius);
+  }
+  .push {
+    margin-top: auto;
+  }
 </style>

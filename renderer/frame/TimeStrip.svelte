@@ -40,13 +40,9 @@
   const percent = (part: number): string => `${(part * 100).toFixed(3)}%`;
 
   const segments = $derived(
-    terms
-      .map((span, at) => ({ ...span, left: share(span.at), right: share(terms[at + 1]?.at ?? to) }))
-      .filter((span) => span.right > span.left),
+    terms.map((span, at) => ({ ...span, left: share(span.at), right: share(terms[at + 1]?.at ?? to) })).filter((span) => span.right > span.left),
   );
-  const strokes = $derived(
-    faults.map((span) => ({ ...span, left: share(span.since), right: share(span.until ?? to) })).filter((span) => span.right > 0),
-  );
+  const strokes = $derived(faults.map((span) => ({ ...span, left: share(span.since), right: share(span.until ?? to) })).filter((span) => span.right > 0));
   const ticks = $derived(events.filter((event) => marked.has(event.kind) && event.at >= from && event.at <= to).slice(-TICKS_MAX));
   const moment = $derived(rewind.at ?? to);
   const head = $derived(past ? share(moment) : 1);
@@ -102,11 +98,16 @@
   function onkeydown(event: KeyboardEvent): void {
     const step = event.shiftKey ? 10_000 : 1000;
     const does: Readonly<Record<string, () => void>> = {
-      ArrowLeft: () => move(-step), ArrowDown: () => move(-step), ArrowRight: () => move(step), ArrowUp: () => move(step),
-      PageDown: () => move(-30_000), PageUp: () => move(30_000),
+      ArrowLeft: () => move(-step),
+      ArrowDown: () => move(-step),
+      ArrowRight: () => move(step),
+      ArrowUp: () => move(step),
+      PageDown: () => move(-30_000),
+      PageUp: () => move(30_000),
       Home: () => void rewind.seek(first),
       End: () => (past ? rewind.goLive() : undefined),
-      ",": () => toEvent(-1), ".": () => toEvent(1),
+      ",": () => toEvent(-1),
+      ".": () => toEvent(1),
       " ": () => (past ? rewind.toggle() : undefined),
     };
     const run = does[event.key];
@@ -144,55 +145,182 @@
     <span class="terms">
       {#each segments as span (`${span.term} ${span.led} ${span.at}`)}
         <i
-          class="{span.led ? termClass(span.term) : 'unled'}"
+          class={span.led ? termClass(span.term) : "unled"}
           style:left={percent(span.left)}
           style:width={percent(span.right - span.left)}
           title="{text.cluster.termOf(span.term)}{span.led ? '' : `, ${t.noLeader}`}"
-        >{span.led && span.right - span.left > 0.018 ? span.term : ""}</i>
+        >
+          {span.led && span.right - span.left > 0.018 ? span.term : ""}
+        </i>
       {/each}
       {#if past}<i class="later" style:left={percent(head)}></i>{/if}
     </span>
-    {#each ticks as event (event.id)}<i class="tick {event.tone}" style:left={percent(share(event.at))} title="{clock(event.at)} {event.host} {event.text}"></i>{/each}
-    {#each strokes as span (`${span.id} ${span.since}`)}<i class="fault" style:left={percent(span.left)} style:width={percent(Math.max(0.002, span.right - span.left))}></i>{/each}
+    {#each ticks as event (event.id)}<i class="tick {event.tone}" style:left={percent(share(event.at))} title="{clock(event.at)} {event.host} {event.text}"
+      ></i>{/each}
+    {#each strokes as span (`${span.id} ${span.since}`)}<i
+        class="fault"
+        style:left={percent(span.left)}
+        style:width={percent(Math.max(0.002, span.right - span.left))}
+      ></i>{/each}
     {#if kept > 0.002 && kept < 1}<i class="unkept" style:width={percent(kept)}></i>{/if}
     <i class="head" style:left={percent(head)}></i>
   </div>
   {#if past}
-    <button class="btn icon" aria-label={rewind.playing ? text.rewind.pause : text.rewind.play} data-testid="rewind-play" onclick={() => rewind.toggle()}><Icon name={rewind.playing ? "pause" : "play"} size={14} /></button>
+    <button class="btn icon" aria-label={rewind.playing ? text.rewind.pause : text.rewind.play} data-testid="rewind-play" onclick={() => rewind.toggle()}>
+      <Icon name={rewind.playing ? "pause" : "play"} size={14} />
+    </button>
     <select class="field" aria-label={text.rewind.speed} data-testid="rewind-speed" bind:value={rewind.speed}>
       {#each SPEEDS as speed (speed)}<option value={speed}>{text.rewind.speedOf(speed)}</option>{/each}
     </select>
-    <button class="btn" aria-label={text.rewind.saveLong} title={text.rewind.saveLong} data-testid="rewind-save" onclick={() => saveRecordingAction().run()}><Icon name="save" size={14} /></button>
+    <button class="btn" aria-label={text.rewind.saveLong} title={text.rewind.saveLong} data-testid="rewind-save" onclick={() => saveRecordingAction().run()}>
+      <Icon name="save" size={14} />
+    </button>
   {:else}
-    <button class="btn quiet" disabled={(rewindAction().blocked ?? "") !== ""} title="{text.rewind.beginLong} (R)" data-testid="rewind" onclick={begin}><Icon name="rewind" size={14} />{text.rewind.begin}</button>
+    <button class="btn quiet" disabled={(rewindAction().blocked ?? "") !== ""} title="{text.rewind.beginLong} (R)" data-testid="rewind" onclick={begin}>
+      <Icon name="rewind" size={14} />{text.rewind.begin}
+    </button>
   {/if}
   <span class="live small strong {lab.connected ? 'good' : past ? 'warn' : 'bad'}" data-testid="live">{lab.connected ? t.live : t.notLive}</span>
   <time class="mono faint">{lab.state === null ? "" : lab.connected ? clockMinute(moment) : clock(moment)}</time>
 </section>
 
 <style>
-  .strip { display: flex; align-items: center; gap: var(--s2); padding: 0 var(--s3) 0 var(--s4); border-bottom: 1px solid var(--line); background: var(--surface); font-size: var(--t-small); min-width: 0; }
-  .strip.past { background: var(--warn-soft); }
-  .scrub { position: relative; flex: 1; height: 35px; min-width: 0; margin-right: var(--s2); touch-action: none; cursor: ew-resize; }
-  .scrub:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: var(--radius-s); }
-  i { font-style: normal; position: absolute; }
-  .terms { position: absolute; inset: 12px 0 auto; height: 12px; border-radius: 3px; overflow: hidden; background: var(--track); }
-  .terms i { top: 0; bottom: 0; font: 600 10px/12px var(--sans); padding-left: 5px; overflow: hidden; background: var(--tc); color: var(--tc-ink); border-right: 1px solid var(--surface); }
-  .terms i.unled { background: var(--track); }
-  .terms i.later { right: 0; padding: 0; border: 0; background: var(--surface); opacity: .55; }
-  .stale .terms { filter: grayscale(1) opacity(.6); }
-  .tick { top: 6px; width: 1px; height: 4px; background: var(--ink-3); }
-  .tick.bad { top: 3px; width: 2px; height: 7px; background: var(--bad); }
-  .tick.warn { top: 4px; height: 6px; background: var(--warn); }
-  .fault { top: 27px; height: 2px; background: var(--bad); border-radius: 1px; }
-  .unkept { left: 0; bottom: 1px; height: 2px; background: repeating-linear-gradient(90deg, var(--line-strong) 0 2px, transparent 2px 6px); }
-  .head { margin-left: -1px; top: 4px; bottom: 3px; width: 2px; background: var(--accent); border-radius: 1px; }
-  .head::before { content: ""; position: absolute; top: -1px; left: -4px; width: 10px; height: 10px; border-radius: 50%; background: var(--accent); border: 2px solid var(--surface); }
-  .past .head, .past .head::before { background: var(--warn); }
-  .stale .head, .stale .head::before { background: var(--ink-3); }
-  .btn { height: 24px; }
-  .btn.icon { width: 28px; }
-  .field { height: 24px; padding: 0 4px; background: var(--raised); }
-  .live { min-width: 52px; text-align: right; white-space: nowrap; flex: none; }
-  time { flex: none; padding-right: var(--s1); }
+  .strip {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: 0 var(--s3) 0 var(--s4);
+    border-bottom: 1px solid var(--line);
+    background: var(--surface);
+    font-size: var(--t-small);
+    min-width: 0;
+  }
+  .strip.past {
+    background: var(--warn-soft);
+  }
+  .scrub {
+    position: relative;
+    flex: 1;
+    height: 35px;
+    min-width: 0;
+    margin-right: var(--s2);
+    touch-action: none;
+    cursor: ew-resize;
+  }
+  .scrub:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: var(--radius-s);
+  }
+  i {
+    font-style: normal;
+    position: absolute;
+  }
+  .terms {
+    position: absolute;
+    inset: 12px 0 auto;
+    height: 12px;
+    border-radius: 3px;
+    overflow: hidden;
+    background: var(--track);
+  }
+  .terms i {
+    top: 0;
+    bottom: 0;
+    font: 600 10px/12px var(--sans);
+    padding-left: 5px;
+    overflow: hidden;
+    background: var(--tc);
+    color: var(--tc-ink);
+    border-right: 1px solid var(--surface);
+  }
+  .terms i.unled {
+    background: var(--track);
+  }
+  .terms i.later {
+    right: 0;
+    padding: 0;
+    border: 0;
+    background: var(--surface);
+    opacity: 0.55;
+  }
+  .stale .terms {
+    filter: grayscale(1) opacity(0.6);
+  }
+  .tick {
+    top: 6px;
+    width: 1px;
+    height: 4px;
+    background: var(--ink-3);
+  }
+  .tick.bad {
+    top: 3px;
+    width: 2px;
+    height: 7px;
+    background: var(--bad);
+  }
+  .tick.warn {
+    top: 4px;
+    height: 6px;
+    background: var(--warn);
+  }
+  .fault {
+    top: 27px;
+    height: 2px;
+    background: var(--bad);
+    border-radius: 1px;
+  }
+  .unkept {
+    left: 0;
+    bottom: 1px;
+    height: 2px;
+    background: repeating-linear-gradient(90deg, var(--line-strong) 0 2px, transparent 2px 6px);
+  }
+  .head {
+    margin-left: -1px;
+    top: 4px;
+    bottom: 3px;
+    width: 2px;
+    background: var(--accent);
+    border-radius: 1px;
+  }
+  .head::before {
+    content: "";
+    position: absolute;
+    top: -1px;
+    left: -4px;
+    width: 10px;
+    height: 10px;
+    border-radius: 50%;
+    background: var(--accent);
+    border: 2px solid var(--surface);
+  }
+  .past .head,
+  .past .head::before {
+    background: var(--warn);
+  }
+  .stale .head,
+  .stale .head::before {
+    background: var(--ink-3);
+  }
+  .btn {
+    height: 24px;
+  }
+  .btn.icon {
+    width: 28px;
+  }
+  .field {
+    height: 24px;
+    padding: 0 4px;
+    background: var(--raised);
+  }
+  .live {
+    min-width: 52px;
+    text-align: right;
+    white-space: nowrap;
+    flex: none;
+  }
+  time {
+    flex: none;
+    padding-right: var(--s1);
+  }
 </style>

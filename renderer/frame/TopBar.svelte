@@ -12,7 +12,14 @@
 <header data-tone={sentence.tone} data-testid="top">
   {#if lab.state !== null}
     {#if hasLibrary()}
-      <button class="lab" aria-haspopup="menu" aria-label={text.labs.menu(lab.state.lab.name)} title={text.labs.menu(lab.state.lab.name)} data-testid="lab-menu" onclick={(event) => void openLabMenu(event.currentTarget)}>
+      <button
+        class="lab"
+        aria-haspopup="menu"
+        aria-label={text.labs.menu(lab.state.lab.name)}
+        title={text.labs.menu(lab.state.lab.name)}
+        data-testid="lab-menu"
+        onclick={(event) => void openLabMenu(event.currentTarget)}
+      >
         <span class="cut">{lab.state.lab.name}</span><Icon name="down" size={14} />
       </button>
     {:else}<div class="lab cut">{lab.state.lab.name}</div>{/if}
@@ -32,17 +39,80 @@
 </header>
 
 <style>
-  header { display: flex; align-items: center; gap: var(--s3); padding: 0 var(--s3) 0 var(--s4); border-bottom: 1px solid var(--line); background: var(--surface); min-width: 0; transition: background var(--change); }
-  header[data-tone="bad"] { background: var(--bad-soft); }
-  .lab { font-weight: 600; padding-right: var(--s3); border-right: 1px solid var(--line-strong); white-space: nowrap; max-width: 240px; flex: none; }
-  button.lab { display: flex; align-items: center; gap: var(--s1); height: var(--control); padding: 0 var(--s2); margin-left: calc(-1 * var(--s2)); border: 1px solid transparent; border-radius: var(--radius); }
-  button.lab:hover { background: var(--hover); }
-  button.lab:focus-visible { border-radius: var(--radius); }
-  button.lab :global(svg) { color: var(--ink-3); }
-  .state { display: flex; align-items: center; gap: var(--s2); min-width: 0; flex: 1; }
-  .dot.plain { color: var(--ink-3); }
-  .heal kbd { border-color: currentColor; color: inherit; background: none; }
-  .find { display: flex; align-items: center; gap: var(--s2); height: var(--control); padding: 0 6px 0 8px; border: 1px solid var(--line-strong); border-radius: var(--radius); color: var(--ink-3); font-size: var(--t-small); background: var(--sunken); white-space: nowrap; flex: none; }
-  .find:hover { color: var(--ink-2); background: var(--hover); }
-  .find:focus-visible { border-radius: var(--radius); }
+  header {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    padding: 0 var(--s3) 0 var(--s4);
+    border-bottom: 1px solid var(--line);
+    background: var(--surface);
+    min-width: 0;
+    transition: background var(--change);
+  }
+  header[data-tone="bad"] {
+    background: var(--bad-soft);
+  }
+  .lab {
+    font-weight: 600;
+    padding-right: var(--s3);
+    border-right: 1px solid var(--line-strong);
+    white-space: nowrap;
+    max-width: 240px;
+    flex: none;
+  }
+  button.lab {
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+    height: var(--control);
+    padding: 0 var(--s2);
+    margin-left: calc(-1 * var(--s2));
+    border: 1px solid transparent;
+    border-radius: var(--radius);
+  }
+  button.lab:hover {
+    background: var(--hover);
+  }
+  button.lab:focus-visible {
+    border-radius: var(--radius);
+  }
+  button.lab :global(svg) {
+    color: var(--ink-3);
+  }
+  .state {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    min-width: 0;
+    flex: 1;
+  }
+  .dot.plain {
+    color: var(--ink-3);
+  }
+  .heal kbd {
+    border-color: currentColor;
+    color: inherit;
+    background: none;
+  }
+  .find {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    height: var(--control);
+    padding: 0 6px 0 8px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+    color: var(--ink-3);
+    font-size: var(--t-small);
+    background: var(--sunken);
+    white-space: nowrap;
+    flex: none;
+  }
+  .find:hover {
+    color: var(--ink-2);
+    background: var(--hover);
+  }
+  .find:focus-visible {
+    border-radius: var(--radius);
+  }
 </style>

@@ -22,10 +22,16 @@
     <ol data-testid="happened">
       {#each news as { event, also } (event.id)}
         <li>
-          <button class:sel={event.id === selected} aria-pressed={event.id === selected} onclick={() => (screen.selection = event.id === selected ? null : { kind: "event", event })}>
+          <button
+            class:sel={event.id === selected}
+            aria-pressed={event.id === selected}
+            onclick={() => (screen.selection = event.id === selected ? null : { kind: "event", event })}
+          >
             <span class="when mono faint">{clock(event.at)}</span>
             <span class="who">{event.host === "" ? text.timeline.lab : event.host}</span>
-            <span class={event.tone === "plain" ? "muted" : event.tone} class:strong={event.kind === "leader"}>{lab.named(event.text)}{#if also.length > 0}<span class="also faint">{` ${text.happened.also(also)}`}</span>{/if}</span>
+            <span class={event.tone === "plain" ? "muted" : event.tone} class:strong={event.kind === "leader"}>
+              {lab.named(event.text)}{#if also.length > 0}<span class="also faint">{` ${text.happened.also(also)}`}</span>{/if}
+            </span>
           </button>
         </li>
       {/each}
@@ -34,13 +40,42 @@
 </div>
 
 <style>
-  .grow-y { flex: 1 1 80px; }
-  .none { padding: 0 var(--s4); }
-  button:not(.btn) { display: grid; grid-template-columns: 60px 28px minmax(0, 1fr); overflow-wrap: anywhere; gap: 0 var(--s1); width: 100%; padding: 5px 12px 5px 14px; font-size: 12px; line-height: 16px; border-left: 2px solid transparent; }
-  button:not(.btn):hover { background: var(--hover); }
-  button:not(.btn):focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
-  .when { font-size: 11px; }
-  .who { font-weight: 600; }
-  .also { font-weight: 400; padding-left: 2px; }
-  .sel { background: var(--accent-soft); border-left-color: var(--accent); }
+  .grow-y {
+    flex: 1 1 80px;
+  }
+  .none {
+    padding: 0 var(--s4);
+  }
+  button:not(.btn) {
+    display: grid;
+    grid-template-columns: 60px 28px minmax(0, 1fr);
+    overflow-wrap: anywhere;
+    gap: 0 var(--s1);
+    width: 100%;
+    padding: 5px 12px 5px 14px;
+    font-size: 12px;
+    line-height: 16px;
+    border-left: 2px solid transparent;
+  }
+  button:not(.btn):hover {
+    background: var(--hover);
+  }
+  button:not(.btn):focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
+  .when {
+    font-size: 11px;
+  }
+  .who {
+    font-weight: 600;
+  }
+  .also {
+    font-weight: 400;
+    padding-left: 2px;
+  }
+  .sel {
+    background: var(--accent-soft);
+    border-left-color: var(--accent);
+  }
 </style>

@@ -15,6 +15,11 @@
 </div>
 
 <style>
-  .hint { flex: 1 1 0; padding: 0 var(--s4); }
-  p { margin: 0 0 var(--s3); }
+  .hint {
+    flex: 1 1 0;
+    padding: 0 var(--s4);
+  }
+  p {
+    margin: 0 0 var(--s3);
+  }
 </style>

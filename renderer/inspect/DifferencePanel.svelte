@@ -30,8 +30,10 @@
   <span class="badge {row.kind === 'added' ? 'good' : row.kind === 'removed' ? 'bad' : 'warn'}">{t.kindNames[row.kind]}</span>
 </PanelHead>
 <dl class="kv">
-  <dt>{t.before}</dt><dd>{row.fromBytes < 0 ? t.absent : `${text.keys.at(row.fromRevision)}, ${count(row.fromBytes)} B`}</dd>
-  <dt>{t.after}</dt><dd>{row.toBytes < 0 ? t.absent : `${text.keys.at(row.toRevision)}, ${count(row.toBytes)} B`}</dd>
+  <dt>{t.before}</dt>
+  <dd>{row.fromBytes < 0 ? t.absent : `${text.keys.at(row.fromRevision)}, ${count(row.fromBytes)} B`}</dd>
+  <dt>{t.after}</dt>
+  <dd>{row.toBytes < 0 ? t.absent : `${text.keys.at(row.toRevision)}, ${count(row.toBytes)} B`}</dd>
 </dl>
 {#if failure !== ""}
   <p class="bad small note" role="alert"><b class="strong">{t.valueFailed}</b> {failure}</p>
@@ -45,7 +47,18 @@
 {/if}
 
 <style>
-  .kv { padding-bottom: var(--s2); }
-  .note { padding: 0 var(--s4) var(--s2); }
-  .diff { margin: 0 var(--s3) var(--s3) var(--s4); border: 1px solid var(--line); border-radius: var(--radius); background: var(--sunken); font-size: 11px; line-height: 16px; }
+  .kv {
+    padding-bottom: var(--s2);
+  }
+  .note {
+    padding: 0 var(--s4) var(--s2);
+  }
+  .diff {
+    margin: 0 var(--s3) var(--s3) var(--s4);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--sunken);
+    font-size: 11px;
+    line-height: 16px;
+  }
 </style>

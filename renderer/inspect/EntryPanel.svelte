@@ -37,12 +37,18 @@
   <p class="muted">{t.gone}</p>
 {:else}
   <dl class="kv">
-    <dt>{t.kind}</dt><dd>{entry.operation}</dd>
+    <dt>{t.kind}</dt>
+    <dd>{entry.operation}</dd>
     <dt>{t.key}</dt>
-    <dd class="mono">{#if entry.key === ""}<span class="faint">{text.cluster.none}</span>{:else}{entry.key}{/if}</dd>
-    <dt>{t.size}</dt><dd>{t.sizeOf(entry.bytes)}</dd>
-    <dt>{t.at}</dt><dd class="mono">{entry.at === 0 ? text.log.earlier : clockMs(entry.at)}</dd>
-    <dt>{t.holders}</dt><dd>{fate.durableAt.join(", ") || text.cluster.none} <span class="faint">{t.of(fate.durableAt.length, lab.members.length)}</span></dd>
+    <dd class="mono">
+      {#if entry.key === ""}<span class="faint">{text.cluster.none}</span>{:else}{entry.key}{/if}
+    </dd>
+    <dt>{t.size}</dt>
+    <dd>{t.sizeOf(entry.bytes)}</dd>
+    <dt>{t.at}</dt>
+    <dd class="mono">{entry.at === 0 ? text.log.earlier : clockMs(entry.at)}</dd>
+    <dt>{t.holders}</dt>
+    <dd>{fate.durableAt.join(", ") || text.cluster.none} <span class="faint">{t.of(fate.durableAt.length, lab.members.length)}</span></dd>
   </dl>
   {#if storeKeyOf(entry) !== ""}<button class="btn" data-testid="entry-to-key" onclick={() => showKey(entry.key)}>{t.toKey}</button>{/if}
   <h3>{fate.state === "committed" ? t.whySafe : t.whyNotYet}</h3>
@@ -51,7 +57,14 @@
 {/if}
 
 <style>
-  h3 { padding: var(--s3) var(--s4) var(--s1); }
-  p { padding: 0 var(--s4) var(--s3); line-height: 17px; }
-  .btn { margin: var(--s1) var(--s4) 0; }
+  h3 {
+    padding: var(--s3) var(--s4) var(--s1);
+  }
+  p {
+    padding: 0 var(--s4) var(--s3);
+    line-height: 17px;
+  }
+  .btn {
+    margin: var(--s1) var(--s4) 0;
+  }
 </style>

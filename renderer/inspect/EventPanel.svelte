@@ -29,7 +29,8 @@
 </PanelHead>
 <p class={event.tone}>{lab.named(event.text)}</p>
 <dl class="kv">
-  <dt>{text.log.at}</dt><dd class="mono">{clockMs(event.at)}</dd>
+  <dt>{text.log.at}</dt>
+  <dd class="mono">{clockMs(event.at)}</dd>
   <dt>{text.cluster.host}</dt>
   <dd>
     {#if event.host === ""}{text.timeline.lab}{:else}
@@ -40,11 +41,15 @@
 
 {#if causes.length > 0}
   <h3>{text.timeline.because}</h3>
-  <ol data-testid="event-cause">{#each causes as cause (cause.id)}{@render line(cause)}{/each}</ol>
+  <ol data-testid="event-cause">
+    {#each causes as cause (cause.id)}{@render line(cause)}{/each}
+  </ol>
 {/if}
 {#if effects.length > 0}
   <h3>{text.timeline.caused}</h3>
-  <ol data-testid="event-effects">{#each effects as effect (effect.id)}{@render line(effect)}{/each}</ol>
+  <ol data-testid="event-effects">
+    {#each effects as effect (effect.id)}{@render line(effect)}{/each}
+  </ol>
 {/if}
 
 {#snippet line(one: TimelineEvent)}
@@ -58,12 +63,42 @@
 {/snippet}
 
 <style>
-  h3 { padding: var(--s2) var(--s4) var(--s1); }
-  ol { list-style: none; margin: 0; padding: 0 0 var(--s2); }
-  li button { display: grid; grid-template-columns: 62px 28px 1fr; gap: 0 var(--s1); width: 100%; padding: 5px 12px 5px 14px; font-size: 12px; line-height: 16px; text-align: left; }
-  li button:hover { background: var(--hover); }
-  .when { font-size: 11px; }
-  p { padding: 0 var(--s4) var(--s2); overflow-wrap: anywhere; }
-  .kv { padding-bottom: var(--s3); }
-  .btn { padding: 0 6px; margin-left: -6px; height: 20px; vertical-align: top; color: var(--accent); }
+  h3 {
+    padding: var(--s2) var(--s4) var(--s1);
+  }
+  ol {
+    list-style: none;
+    margin: 0;
+    padding: 0 0 var(--s2);
+  }
+  li button {
+    display: grid;
+    grid-template-columns: 62px 28px 1fr;
+    gap: 0 var(--s1);
+    width: 100%;
+    padding: 5px 12px 5px 14px;
+    font-size: 12px;
+    line-height: 16px;
+    text-align: left;
+  }
+  li button:hover {
+    background: var(--hover);
+  }
+  .when {
+    font-size: 11px;
+  }
+  p {
+    padding: 0 var(--s4) var(--s2);
+    overflow-wrap: anywhere;
+  }
+  .kv {
+    padding-bottom: var(--s3);
+  }
+  .btn {
+    padding: 0 6px;
+    margin-left: -6px;
+    height: 20px;
+    vertical-align: top;
+    color: var(--accent);
+  }
 </style>

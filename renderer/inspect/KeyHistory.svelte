@@ -48,18 +48,81 @@
 {#if compactRevision > 0}<p class="faint small note">{t.compacted(compactRevision)}</p>{/if}
 
 <style>
-  h3 { padding: var(--s2) var(--s4) var(--s1); }
-  ol { padding-bottom: var(--s2); }
-  li { position: relative; }
-  button { position: relative; display: flex; align-items: center; gap: var(--s2); width: 100%; height: 26px; padding: 0 var(--s3) 0 var(--s8); font-size: var(--t-small); }
-  button:hover { background: var(--hover); }
-  button:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
-  .sel { background: var(--accent-soft); }
-  .rail { position: absolute; left: 18px; top: 0; bottom: 0; width: 1px; background: var(--line-strong); }
-  li:first-child .rail { top: 12px; } li:last-child .rail { bottom: auto; height: 12px; } li:only-child .rail { display: none; }
-  button::before { content: ""; position: absolute; left: 15px; top: 9px; width: 7px; height: 7px; border-radius: 50%; background: var(--surface); border: 1.5px solid var(--ink-3); }
-  button.sel::before { background: var(--accent); border-color: var(--accent); }
-  .diff { margin: var(--s1) var(--s3) var(--s2) var(--s8); border: 1px solid var(--line); border-radius: var(--radius-s); overflow: hidden; background: var(--sunken); font-size: 11px; line-height: 16px; }
-  .diff p { padding: 0 var(--s2); }
-  .note { padding: 0 var(--s4) var(--s3); }
+  h3 {
+    padding: var(--s2) var(--s4) var(--s1);
+  }
+  ol {
+    padding-bottom: var(--s2);
+  }
+  li {
+    position: relative;
+  }
+  button {
+    position: relative;
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    width: 100%;
+    height: 26px;
+    padding: 0 var(--s3) 0 var(--s8);
+    font-size: var(--t-small);
+  }
+  button:hover {
+    background: var(--hover);
+  }
+  button:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
+  .sel {
+    background: var(--accent-soft);
+  }
+  .rail {
+    position: absolute;
+    left: 18px;
+    top: 0;
+    bottom: 0;
+    width: 1px;
+    background: var(--line-strong);
+  }
+  li:first-child .rail {
+    top: 12px;
+  }
+  li:last-child .rail {
+    bottom: auto;
+    height: 12px;
+  }
+  li:only-child .rail {
+    display: none;
+  }
+  button::before {
+    content: "";
+    position: absolute;
+    left: 15px;
+    top: 9px;
+    width: 7px;
+    height: 7px;
+    border-radius: 50%;
+    background: var(--surface);
+    border: 1.5px solid var(--ink-3);
+  }
+  button.sel::before {
+    background: var(--accent);
+    border-color: var(--accent);
+  }
+  .diff {
+    margin: var(--s1) var(--s3) var(--s2) var(--s8);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-s);
+    overflow: hidden;
+    background: var(--sunken);
+    font-size: 11px;
+    line-height: 16px;
+  }
+  .diff p {
+    padding: 0 var(--s2);
+  }
+  .note {
+    padding: 0 var(--s4) var(--s3);
+  }
 </style>

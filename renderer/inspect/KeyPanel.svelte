@@ -125,26 +125,44 @@
 {:else}
   <div class="bar">
     <button class="btn" disabled={!lab.connected} onclick={edit}><Icon name="edit" size={14} />{t.edit}</button>
-    {#if found !== null}<button class="btn danger" disabled={!lab.connected} onclick={() => (screen.dialog = { kind: "delete", key: name })}><Icon name="trash" size={14} />{t.remove}</button>{/if}
+    {#if found !== null}<button class="btn danger" disabled={!lab.connected} onclick={() => (screen.dialog = { kind: "delete", key: name })}>
+        <Icon name="trash" size={14} />{t.remove}
+      </button>{/if}
     <span class="grow"></span>
-    <Segments label={t.format} choices={[["text", t.text], ["json", t.json], ["hex", t.hex]] as const} value={format} onchange={(one) => (chosenFormat = one)} />
+    <Segments
+      label={t.format}
+      choices={[
+        ["text", t.text],
+        ["json", t.json],
+        ["hex", t.hex],
+      ] as const}
+      value={format}
+      onchange={(one) => (chosenFormat = one)}
+    />
   </div>
   {#if found === null && shown === null}
     <p class="warn small"><b class="strong">{t.gone}</b> {t.goneHint}</p>
   {:else if shown?.deleted === true}
     <p class="warn small">{t.deleted}, {t.at(shown.revision)}</p>
   {:else if (shown ?? found)?.unkept === true}
-    <p class="muted small" data-testid="value-unkept">{lab.past === null ? t.loading : t.unkept(found === null || found.valueBytes < 0 ? t.unread : sizeOf(found.valueBytes))}</p>
+    <p class="muted small" data-testid="value-unkept">
+      {lab.past === null ? t.loading : t.unkept(found === null || found.valueBytes < 0 ? t.unread : sizeOf(found.valueBytes))}
+    </p>
   {:else}
     <ValueView {value} {format} />
   {/if}
   {#if found !== null}
     <dl class="kv">
-      <dt>{t.created}</dt><dd>{t.at(found.createRevision)}</dd>
-      <dt>{t.modified}</dt><dd>{t.at(found.modRevision)}</dd>
-      <dt>{t.version}</dt><dd>{count(found.version)}</dd>
-      <dt>{t.size}</dt><dd>{found.valueBytes < 0 ? t.sizeUnread : text.log.sizeOf(found.valueBytes)}</dd>
-      <dt>{t.lease}</dt><dd class="mono">{found.lease === "0" || found.lease === "" ? text.cluster.none : found.lease}</dd>
+      <dt>{t.created}</dt>
+      <dd>{t.at(found.createRevision)}</dd>
+      <dt>{t.modified}</dt>
+      <dd>{t.at(found.modRevision)}</dd>
+      <dt>{t.version}</dt>
+      <dd>{count(found.version)}</dd>
+      <dt>{t.size}</dt>
+      <dd>{found.valueBytes < 0 ? t.sizeUnread : text.log.sizeOf(found.valueBytes)}</dd>
+      <dt>{t.lease}</dt>
+      <dd class="mono">{found.lease === "0" || found.lease === "" ? text.cluster.none : found.lease}</dd>
     </dl>
   {/if}
   {#if historyFailure !== ""}
@@ -156,7 +174,17 @@
 {/if}
 
 <style>
-  p { padding: 0 var(--s4) var(--s2); }
-  .bar { display: flex; align-items: center; gap: 6px; padding: 0 var(--s3) var(--s2) var(--s4); flex-wrap: wrap; }
-  .again { margin: 0 var(--s4); }
+  p {
+    padding: 0 var(--s4) var(--s2);
+  }
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    padding: 0 var(--s3) var(--s2) var(--s4);
+    flex-wrap: wrap;
+  }
+  .again {
+    margin: 0 var(--s4);
+  }
 </style>

@@ -25,11 +25,21 @@
 {#if lease === undefined}
   <p class="muted small note">{view === undefined ? t.waiting : t.gone}</p>
 {:else}
-  <div class="buttons"><button class="btn danger" disabled={!lab.connected} data-testid="lease-revoke" onclick={() => act(t.revokeOf(id), "lease.revoke", { lease: id })}>{t.revoke}</button></div>
+  <div class="buttons">
+    <button class="btn danger" disabled={!lab.connected} data-testid="lease-revoke" onclick={() => act(t.revokeOf(id), "lease.revoke", { lease: id })}>
+      {t.revoke}
+    </button>
+  </div>
   <dl class="kv">
-    <dt>{t.left}</dt><dd class="left"><LeaseRing share={left < 0 ? 1 : left / (lease.grantedSeconds * 1000)} still={left < 0} /> {left < 0 ? t.noClockLeft : t.seconds(Math.ceil(left / 1000))}</dd>
-    <dt>{t.granted}</dt><dd>{t.seconds(lease.grantedSeconds)}</dd>
-    {#if view?.timesLeases === true}<dt>{t.member}</dt><dd>{view.host}</dd>{/if}
+    <dt>{t.left}</dt>
+    <dd class="left">
+      <LeaseRing share={left < 0 ? 1 : left / (lease.grantedSeconds * 1000)} still={left < 0} />
+      {left < 0 ? t.noClockLeft : t.seconds(Math.ceil(left / 1000))}
+    </dd>
+    <dt>{t.granted}</dt>
+    <dd>{t.seconds(lease.grantedSeconds)}</dd>
+    {#if view?.timesLeases === true}<dt>{t.member}</dt>
+      <dd>{view.host}</dd>{/if}
   </dl>
   <p class="small note" class:warn={lease.keyCount > 0} class:muted={lease.keyCount === 0} data-testid="lease-deletes">{t.willDelete(lease.keyCount)}</p>
   {#if lease.keys.length > 0}
@@ -41,13 +51,37 @@
 {/if}
 
 <style>
-  .buttons { padding: 0 var(--s4) var(--s2); }
-  .left { display: flex; align-items: center; gap: var(--s1); }
-  .note { padding: var(--s2) var(--s4); }
-  ul { padding: 0 0 var(--s2); }
-  li { padding: 0 var(--s4); line-height: 24px; }
-  li:has(button) { padding: 0; }
-  button.mono { width: 100%; height: 24px; padding: 0 var(--s4); }
-  button.mono:hover { background: var(--hover); }
-  button.mono:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
+  .buttons {
+    padding: 0 var(--s4) var(--s2);
+  }
+  .left {
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+  }
+  .note {
+    padding: var(--s2) var(--s4);
+  }
+  ul {
+    padding: 0 0 var(--s2);
+  }
+  li {
+    padding: 0 var(--s4);
+    line-height: 24px;
+  }
+  li:has(button) {
+    padding: 0;
+  }
+  button.mono {
+    width: 100%;
+    height: 24px;
+    padding: 0 var(--s4);
+  }
+  button.mono:hover {
+    background: var(--hover);
+  }
+  button.mono:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
 </style>

@@ -53,12 +53,21 @@
 {#if member.failure !== ""}<p class="failure bad small mono">{member.failure}</p>{/if}
 <div class="buttons">
   {#each actions.slice(0, 2) as action (action.id)}
-    <button class="btn" class:danger={action.tone === "bad"} disabled={(action.blocked ?? "") !== ""} title={action.blocked ?? ""} data-testid={action.id} onclick={() => action.run()}>
+    <button
+      class="btn"
+      class:danger={action.tone === "bad"}
+      disabled={(action.blocked ?? "") !== ""}
+      title={action.blocked ?? ""}
+      data-testid={action.id}
+      onclick={() => action.run()}
+    >
       <Icon name={action.icon ?? ""} size={14} />{action.short}
     </button>
   {/each}
   {#each actions.slice(2, 5) as action (action.id)}
-    <button class="btn" disabled={(action.blocked ?? "") !== ""} aria-label={action.label} title={action.blocked ?? ""} onclick={() => action.run()}>{action.short}</button>
+    <button class="btn" disabled={(action.blocked ?? "") !== ""} aria-label={action.label} title={action.blocked ?? ""} onclick={() => action.run()}>
+      {action.short}
+    </button>
   {/each}
   <button
     class="btn icon"
@@ -67,15 +76,27 @@
     onclick={(event) => {
       const box = event.currentTarget.getBoundingClientRect();
       screen.openMenu({ x: box.left, y: box.bottom + 2, label: member.host, actions: memberMenu(member), returnTo: event.currentTarget });
-    }}><Icon name="more" /></button>
-  <button class="btn" aria-label={text.actions.page(member.host)} data-testid="page-{member.host}" onclick={() => openMemberPage(member.host)}><Icon name="members" size={14} />{text.actions.openPage}</button>
+    }}
+  >
+    <Icon name="more" />
+  </button>
+  <button class="btn" aria-label={text.actions.page(member.host)} data-testid="page-{member.host}" onclick={() => openMemberPage(member.host)}>
+    <Icon name="members" size={14} />{text.actions.openPage}
+  </button>
 </div>
 <dl class="kv" class:faint={!live}>
-  {#each facts as [name, value] (name)}<dt>{name}</dt><dd>{value}</dd>{/each}
-  <dt>{t.clientUrl}</dt><dd class="mono">{member.clientUrl}</dd>
-  <dt>{t.id}</dt><dd class="mono">{member.id === "" ? t.unknown : member.id}</dd>
-  {#if member.pid !== null}<dt>{t.pid}</dt><dd class="mono">{member.pid}</dd>{/if}
-  {#each services as service (service.name)}<dt class="nowrap">{service.name}</dt><dd class={service.active === "failed" ? "bad" : service.active === "active" ? "" : "muted"} title={service.detail}>{service.detail === LEADS ? `${service.active}, ${LEADS}` : service.active}</dd>{/each}
+  {#each facts as [name, value] (name)}<dt>{name}</dt>
+    <dd>{value}</dd>{/each}
+  <dt>{t.clientUrl}</dt>
+  <dd class="mono">{member.clientUrl}</dd>
+  <dt>{t.id}</dt>
+  <dd class="mono">{member.id === "" ? t.unknown : member.id}</dd>
+  {#if member.pid !== null}<dt>{t.pid}</dt>
+    <dd class="mono">{member.pid}</dd>{/if}
+  {#each services as service (service.name)}<dt class="nowrap">{service.name}</dt>
+    <dd class={service.active === "failed" ? "bad" : service.active === "active" ? "" : "muted"} title={service.detail}>
+      {service.detail === LEADS ? `${service.active}, ${LEADS}` : service.active}
+    </dd>{/each}
 </dl>
 {#if raft !== null && raft.alarms.length > 0}<p class="failure bad small">{t.alarms}: {raft.alarms.join(", ")}</p>{/if}
 {#if others.length > 0}
@@ -84,7 +105,13 @@
     {#each others as other (other.host)}
       {#each [[member.host, other.host], [other.host, member.host]] as const as [from, to] (`${from} ${to}`)}
         <li>
-          <button class="link" aria-haspopup="menu" aria-label={t.linkHint(from, to)} data-testid="link-{from}-{to}" onclick={(event) => openLinkMenu(event, from, to)}>
+          <button
+            class="link"
+            aria-haspopup="menu"
+            aria-label={t.linkHint(from, to)}
+            data-testid="link-{from}-{to}"
+            onclick={(event) => openLinkMenu(event, from, to)}
+          >
             <b>{from}</b><Icon name="arrow" size={14} /><b>{to}</b>
             <span class="grow bad cut">{marksOn(from, to)}</span>
             <Icon name="more" />
@@ -96,13 +123,43 @@
 {/if}
 
 <style>
-  .buttons { display: flex; flex-wrap: wrap; gap: 6px; padding: 0 var(--s4) var(--s2); }
-  .failure { padding: 0 var(--s4) var(--s2); overflow-wrap: anywhere; }
-  h3 { padding: var(--s2) var(--s4) var(--s1); }
-  ul { padding-bottom: var(--s2); }
-  .link { display: flex; align-items: center; gap: var(--s2); width: 100%; height: 26px; padding: 0 var(--s3) 0 var(--s4); font-size: var(--t-small); }
-  .link b { font-weight: 500; width: 24px; }
-  .link :global(svg) { color: var(--ink-3); }
-  .link:hover { background: var(--hover); }
-  .link:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    padding: 0 var(--s4) var(--s2);
+  }
+  .failure {
+    padding: 0 var(--s4) var(--s2);
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    padding: var(--s2) var(--s4) var(--s1);
+  }
+  ul {
+    padding-bottom: var(--s2);
+  }
+  .link {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    width: 100%;
+    height: 26px;
+    padding: 0 var(--s3) 0 var(--s4);
+    font-size: var(--t-small);
+  }
+  .link b {
+    font-weight: 500;
+    width: 24px;
+  }
+  .link :global(svg) {
+    color: var(--ink-3);
+  }
+  .link:hover {
+    background: var(--hover);
+  }
+  .link:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
 </style>

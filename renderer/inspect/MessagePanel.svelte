@@ -18,7 +18,10 @@
   const refused = $derived(mark.reject ? (t.refusals[mark.type] ?? t.refused) : "");
   const log = $derived(lab.state?.logs.find((one) => one.host === from)?.entries ?? []);
   const carried = $derived(
-    Array.from({ length: mark.type === "MsgApp" ? Math.min(NAMED, mark.entries) : 0 }, (_, at) => mark.index + 1 + at).map((index) => ({ index, entry: entryAt(log, index) })),
+    Array.from({ length: mark.type === "MsgApp" ? Math.min(NAMED, mark.entries) : 0 }, (_, at) => mark.index + 1 + at).map((index) => ({
+      index,
+      entry: entryAt(log, index),
+    })),
   );
   const around = $derived(lastMessages.around(mark));
 </script>
@@ -28,9 +31,12 @@
 </PanelHead>
 <p data-testid="message-words">{t.kinds[mark.type] ?? mark.type}</p>
 <dl class="kv">
-  <dt>{t.sent}</dt><dd class="mono">{clockMs(mark.at)}</dd>
-  {#if (mark.like ?? 1) > 1}<dt>{t.count}</dt><dd>{t.like(mark.like ?? 1)}</dd>{/if}
-  <dt>{text.log.size}</dt><dd>{size(mark.bytes)}</dd>
+  <dt>{t.sent}</dt>
+  <dd class="mono">{clockMs(mark.at)}</dd>
+  {#if (mark.like ?? 1) > 1}<dt>{t.count}</dt>
+    <dd>{t.like(mark.like ?? 1)}</dd>{/if}
+  <dt>{text.log.size}</dt>
+  <dd>{size(mark.bytes)}</dd>
   {#if carried.length > 0}
     <dt>{t.carried}</dt>
     <dd>
@@ -41,7 +47,8 @@
       {#if mark.entries > NAMED}<span class="faint">{t.more(mark.entries - NAMED)}</span>{/if}
     </dd>
   {:else if mark.index > 0}
-    <dt>{text.log.columns.index}</dt><dd>{mark.index}</dd>
+    <dt>{text.log.columns.index}</dt>
+    <dd>{mark.index}</dd>
   {/if}
   <dt>{t.outcome}</dt>
   <dd>
@@ -63,13 +70,41 @@
 </ol>
 
 <style>
-  p { padding: 0 var(--s4) var(--s2); }
-  h3 { padding: var(--s3) var(--s4) var(--s1); }
-  ol { padding-bottom: var(--s3); }
-  li button { display: grid; grid-template-columns: 62px 28px 1fr; gap: 0 var(--s1); width: 100%; padding: 4px 12px 4px 14px; font-size: 12px; line-height: 16px; }
-  li button:hover { background: var(--hover); }
-  li .sel { background: var(--accent-soft); }
-  li button:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
-  .when { font-size: 11px; }
-  .btn { padding: 0 6px; margin-left: -6px; height: 22px; color: var(--accent); }
+  p {
+    padding: 0 var(--s4) var(--s2);
+  }
+  h3 {
+    padding: var(--s3) var(--s4) var(--s1);
+  }
+  ol {
+    padding-bottom: var(--s3);
+  }
+  li button {
+    display: grid;
+    grid-template-columns: 62px 28px 1fr;
+    gap: 0 var(--s1);
+    width: 100%;
+    padding: 4px 12px 4px 14px;
+    font-size: 12px;
+    line-height: 16px;
+  }
+  li button:hover {
+    background: var(--hover);
+  }
+  li .sel {
+    background: var(--accent-soft);
+  }
+  li button:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
+  .when {
+    font-size: 11px;
+  }
+  .btn {
+    padding: 0 6px;
+    margin-left: -6px;
+    height: 22px;
+    color: var(--accent);
+  }
 </style>

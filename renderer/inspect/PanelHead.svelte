@@ -15,5 +15,11 @@
 </div>
 
 <style>
-  .pane-head { position: sticky; top: 0; background: var(--surface); z-index: 1; padding-right: var(--s1); }
+  .pane-head {
+    position: sticky;
+    top: 0;
+    background: var(--surface);
+    z-index: 1;
+    padding-right: var(--s1);
+  }
 </style>

@@ -56,7 +56,11 @@
       <li class={row.step.step} class:longest={row === read.longest}>
         <span class="when mono faint">{milliseconds(row.after)}</span>
         <span class="track" aria-hidden="true">
-          <i class="wait" style:left="{((row.after - row.gap) / Math.max(read.whole, 0.001)) * 100}%" style:width="{(row.gap / Math.max(read.whole, 0.001)) * 100}%"></i>
+          <i
+            class="wait"
+            style:left="{((row.after - row.gap) / Math.max(read.whole, 0.001)) * 100}%"
+            style:width="{(row.gap / Math.max(read.whole, 0.001)) * 100}%"
+          ></i>
           <i class="dot" style:left="{(row.after / Math.max(read.whole, 0.001)) * 100}%"></i>
         </span>
         <span class="words">{row.words}</span>
@@ -70,17 +74,66 @@
 {/if}
 
 <style>
-  h3 { padding: var(--s3) var(--s4) var(--s1); }
-  p { padding: 0 var(--s4) var(--s2); line-height: 17px; }
-  ol { list-style: none; margin: 0; padding: 0 var(--s4) var(--s4); font-size: var(--t-small); }
-  li { display: grid; grid-template-columns: 62px 56px 1fr; align-items: center; gap: var(--s2); min-height: 22px; }
-  .when { text-align: right; white-space: nowrap; }
-  .track { position: relative; height: 12px; border-left: 1px solid var(--line); border-right: 1px solid var(--line); }
-  .wait { position: absolute; top: 5px; height: 2px; background: var(--line-strong); }
-  .dot { position: absolute; top: 3px; width: 6px; height: 6px; margin-left: -3px; border-radius: 3px; background: var(--ink-3); }
-  .longest .wait { background: var(--warn); }
-  .committed .dot, .answered .dot { background: var(--good); }
-  .dropped .dot, .failed .dot { background: var(--bad); }
-  .durable .dot { background: var(--accent); }
-  .words { overflow-wrap: anywhere; }
+  h3 {
+    padding: var(--s3) var(--s4) var(--s1);
+  }
+  p {
+    padding: 0 var(--s4) var(--s2);
+    line-height: 17px;
+  }
+  ol {
+    list-style: none;
+    margin: 0;
+    padding: 0 var(--s4) var(--s4);
+    font-size: var(--t-small);
+  }
+  li {
+    display: grid;
+    grid-template-columns: 62px 56px 1fr;
+    align-items: center;
+    gap: var(--s2);
+    min-height: 22px;
+  }
+  .when {
+    text-align: right;
+    white-space: nowrap;
+  }
+  .track {
+    position: relative;
+    height: 12px;
+    border-left: 1px solid var(--line);
+    border-right: 1px solid var(--line);
+  }
+  .wait {
+    position: absolute;
+    top: 5px;
+    height: 2px;
+    background: var(--line-strong);
+  }
+  .dot {
+    position: absolute;
+    top: 3px;
+    width: 6px;
+    height: 6px;
+    margin-left: -3px;
+    border-radius: 3px;
+    background: var(--ink-3);
+  }
+  .longest .wait {
+    background: var(--warn);
+  }
+  .committed .dot,
+  .answered .dot {
+    background: var(--good);
+  }
+  .dropped .dot,
+  .failed .dot {
+    background: var(--bad);
+  }
+  .durable .dot {
+    background: var(--accent);
+  }
+  .words {
+    overflow-wrap: anywhere;
+  }
 </style>

@@ -20,7 +20,10 @@
     report === null
       ? []
       : snapshot?.kind === "raft"
-        ? [[t.place, `${count(report.term)}, ${count(report.index)}`], [t.members, report.members.join(", ")]]
+        ? [
+            [t.place, `${count(report.term)}, ${count(report.index)}`],
+            [t.members, report.members.join(", ")],
+          ]
         : [
             [t.columns.revision, count(report.revision)],
             [t.columns.keys, count(report.keys)],
@@ -48,31 +51,57 @@
 </script>
 
 <PanelHead title={path} mono onclose={() => (screen.selection = null)}>
-  {#if snapshot !== undefined}<span class="badge {snapshot.state === 'sound' ? 'good' : snapshot.state === 'damaged' ? 'bad' : ''}">{t.states[snapshot.state]}</span>{/if}
+  {#if snapshot !== undefined}<span class="badge {snapshot.state === 'sound' ? 'good' : snapshot.state === 'damaged' ? 'bad' : ''}">
+      {t.states[snapshot.state]}
+    </span>{/if}
 </PanelHead>
 {#if snapshot === undefined}
   <p class="muted small gone">{t.gone}</p>
 {:else}
   <div class="buttons">
     {#if whole && lab.past === null}
-      <button class="btn" disabled={!lab.connected} title={t.restoreHint} data-testid="snapshot-restore" onclick={restore}><Icon name="terminal" size={14} />{t.restore}</button>
+      <button class="btn" disabled={!lab.connected} title={t.restoreHint} data-testid="snapshot-restore" onclick={restore}>
+        <Icon name="terminal" size={14} />{t.restore}
+      </button>
       <button class="btn" disabled={!lab.connected || snapshots.comparing} data-testid="snapshot-compare" onclick={compareNow}>{t.compareWith}</button>
     {/if}
-    <button class="btn" disabled={!lab.connected || snapshot.state === "checking"} data-testid="snapshot-check" onclick={() => void lab.call("snapshots.inspect", side).catch(failed(t.check))}>{t.check}</button>
+    <button
+      class="btn"
+      disabled={!lab.connected || snapshot.state === "checking"}
+      data-testid="snapshot-check"
+      onclick={() => void lab.call("snapshots.inspect", side).catch(failed(t.check))}
+    >
+      {t.check}
+    </button>
   </div>
   {#if snapshot.damage !== null}<DamageNote damage={snapshot.damage} />{/if}
   <dl class="kv">
-    <dt>{t.columns.host}</dt><dd>{host}</dd>
-    <dt>{t.kind}</dt><dd>{t.kinds[snapshot.kind]}</dd>
-    {#each facts as [name, value] (name)}<dt>{name}</dt><dd class:mono={name === t.columns.hash}>{value}</dd>{/each}
-    <dt>{t.bytes}</dt><dd>{count(snapshot.bytes)} B</dd>
-    <dt>{t.at}</dt><dd class="mono">{clock(snapshot.at)}</dd>
-    {#if snapshot.kind === "file"}<dt>{t.digest}</dt><dd class:bad={snapshot.digest === "wrong"}>{t.digests[snapshot.digest]}</dd>{/if}
+    <dt>{t.columns.host}</dt>
+    <dd>{host}</dd>
+    <dt>{t.kind}</dt>
+    <dd>{t.kinds[snapshot.kind]}</dd>
+    {#each facts as [name, value] (name)}<dt>{name}</dt>
+      <dd class:mono={name === t.columns.hash}>{value}</dd>{/each}
+    <dt>{t.bytes}</dt>
+    <dd>{count(snapshot.bytes)} B</dd>
+    <dt>{t.at}</dt>
+    <dd class="mono">{clock(snapshot.at)}</dd>
+    {#if snapshot.kind === "file"}<dt>{t.digest}</dt>
+      <dd class:bad={snapshot.digest === "wrong"}>{t.digests[snapshot.digest]}</dd>{/if}
   </dl>
 {/if}
 
 <style>
-  .buttons { display: flex; flex-wrap: wrap; gap: 6px; padding: 0 var(--s4) var(--s2); }
-  .kv { padding-bottom: var(--s2); }
-  .gone { padding: 0 var(--s4) var(--s3); }
+  .buttons {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 6px;
+    padding: 0 var(--s4) var(--s2);
+  }
+  .kv {
+    padding-bottom: var(--s2);
+  }
+  .gone {
+    padding: 0 var(--s4) var(--s3);
+  }
 </style>

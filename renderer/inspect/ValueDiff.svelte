@@ -31,10 +31,29 @@
 {/each}
 
 <style>
-  p { padding: 0 var(--s2); white-space: pre-wrap; overflow-wrap: anywhere; }
-  i { font-style: normal; display: inline-block; width: 14px; }
-  .new { background: var(--good-soft); color: var(--good); }
-  .gone { background: var(--bad-soft); color: var(--bad); }
-  .same { color: var(--ink-2); }
-  .gap { color: var(--ink-3); padding-left: 22px; }
+  p {
+    padding: 0 var(--s2);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
+  i {
+    font-style: normal;
+    display: inline-block;
+    width: 14px;
+  }
+  .new {
+    background: var(--good-soft);
+    color: var(--good);
+  }
+  .gone {
+    background: var(--bad-soft);
+    color: var(--bad);
+  }
+  .same {
+    color: var(--ink-2);
+  }
+  .gap {
+    color: var(--ink-3);
+    padding-left: 22px;
+  }
 </style>

@@ -24,9 +24,27 @@
 {#if bytes.length > most}<p class="faint small">{text.keys.truncated(most, bytes.length)}</p>{/if}
 
 <style>
-  pre { margin: 0 var(--s3) var(--s2) var(--s4); padding: var(--s2) 10px; max-height: 300px; line-height: 17px; background: var(--sunken); border: 1px solid var(--line); border-radius: var(--radius); white-space: pre-wrap; overflow-wrap: anywhere; }
+  pre {
+    margin: 0 var(--s3) var(--s2) var(--s4);
+    padding: var(--s2) 10px;
+    max-height: 300px;
+    line-height: 17px;
+    background: var(--sunken);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
   /* a line of bytes and their letters stays one, also in the narrowest pane */
-  .hex { white-space: pre; font-size: 11px; letter-spacing: -.15px; }
-  pre:focus-visible { border-radius: var(--radius); }
-  p { padding: 0 var(--s4) var(--s2); }
+  .hex {
+    white-space: pre;
+    font-size: 11px;
+    letter-spacing: -0.15px;
+  }
+  pre:focus-visible {
+    border-radius: var(--radius);
+  }
+  p {
+    padding: 0 var(--s4) var(--s2);
+  }
 </style>

@@ -28,7 +28,13 @@
       {#each memberActions(member) as action (action.id)}
         {@const reason = action.blocked ?? ""}
         <li class:apart={action.separated}>
-          <button class:bad={action.tone === "bad"} aria-disabled={reason !== ""} aria-describedby={reason === "" ? undefined : `why-${action.id}`} data-testid="break-{action.id}" onclick={() => reason === "" && choose(action)}>
+          <button
+            class:bad={action.tone === "bad"}
+            aria-disabled={reason !== ""}
+            aria-describedby={reason === "" ? undefined : `why-${action.id}`}
+            data-testid="break-{action.id}"
+            onclick={() => reason === "" && choose(action)}
+          >
             <Icon name={action.icon ?? ""} /><span>{action.label}</span>
           </button>
           {#if reason !== ""}<span class="faint small" id="why-{action.id}">{reason}</span>{/if}
@@ -40,13 +46,41 @@
 </Dialog>
 
 <style>
-  ul { max-height: 52vh; }
-  li { padding: 1px 0; }
-  .apart { border-top: 1px solid var(--line); margin-top: var(--s1); padding-top: var(--s1); }
-  button { display: flex; align-items: center; gap: var(--s2); width: 100%; min-height: var(--row); padding: 0 var(--s2); border-radius: var(--radius-s); }
-  button :global(svg) { color: var(--ink-3); }
-  button:hover, button:focus-visible { background: var(--accent-soft); }
-  button:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); }
-  button[aria-disabled="true"] { color: var(--ink-3); }
-  li > span { display: block; padding: 0 var(--s2) var(--s1) 32px; }
+  ul {
+    max-height: 52vh;
+  }
+  li {
+    padding: 1px 0;
+  }
+  .apart {
+    border-top: 1px solid var(--line);
+    margin-top: var(--s1);
+    padding-top: var(--s1);
+  }
+  button {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    width: 100%;
+    min-height: var(--row);
+    padding: 0 var(--s2);
+    border-radius: var(--radius-s);
+  }
+  button :global(svg) {
+    color: var(--ink-3);
+  }
+  button:hover,
+  button:focus-visible {
+    background: var(--accent-soft);
+  }
+  button:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  button[aria-disabled="true"] {
+    color: var(--ink-3);
+  }
+  li > span {
+    display: block;
+    padding: 0 var(--s2) var(--s1) 32px;
+  }
 </style>

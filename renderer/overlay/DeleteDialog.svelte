@@ -27,7 +27,16 @@
 </Dialog>
 
 <style>
-  form { display: grid; gap: var(--s4); }
-  p { overflow-wrap: anywhere; }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
+  form {
+    display: grid;
+    gap: var(--s4);
+  }
+  p {
+    overflow-wrap: anywhere;
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
 </style>

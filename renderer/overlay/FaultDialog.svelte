@@ -11,7 +11,11 @@
   import { text } from "../text/index.ts";
 
   const { request, onclose }: { request: Extract<DialogRequest, { kind: "link" | "disk" }>; onclose: () => void } = $props();
-  const { amount: range, words, title } = untrack(() => {
+  const {
+    amount: range,
+    words,
+    title,
+  } = untrack(() => {
     if (request.kind === "disk") {
       const { amount, window } = diskFaults[request.fault];
       return { amount: amount!, words: amount!, title: window.title(request.host) };
@@ -21,7 +25,11 @@
   });
 
   /** what is in force already is where one starts from */
-  const before = untrack(() => (request.kind === "link" ? faultOn(request.from, request.to, request.fault) : lab.faults.find((fault) => fault.kind === request.fault && fault.host === request.host)));
+  const before = untrack(() =>
+    request.kind === "link"
+      ? faultOn(request.from, request.to, request.fault)
+      : lab.faults.find((fault) => fault.kind === request.fault && fault.host === request.host),
+  );
   let amount = $state(before === undefined ? range.usual : Math.round(before.amount / range.one));
   let both = $state(false);
 
@@ -38,7 +46,8 @@
 
 <Dialog {title} {onclose}>
   <form onsubmit={apply}>
-    <label>{words.label}
+    <label>
+      {words.label}
       <span class="amount">
         <input type="range" min="0" max={range.most} step={range.step} bind:value={amount} aria-label={words.label} />
         <input class="field right" type="number" min="0" max={range.most} bind:value={amount} aria-label={words.label} data-testid="fault-amount" />
@@ -54,14 +63,57 @@
 </Dialog>
 
 <style>
-  form { display: grid; gap: var(--s3); }
-  label { display: grid; gap: var(--s1); font-size: var(--t-small); color: var(--ink-2); }
-  .amount { display: grid; grid-template-columns: 1fr 84px; gap: var(--s3); align-items: center; }
-  .both { display: flex; align-items: center; gap: var(--s2); color: var(--ink); }
-  input[type="checkbox"] { accent-color: var(--accent-fill); }
-  input[type="range"] { appearance: none; height: 20px; background: linear-gradient(var(--track), var(--track)) center / 100% 2px no-repeat; }
-  input[type="range"]::-webkit-slider-thumb { appearance: none; width: 14px; height: 14px; border-radius: 50%; background: var(--raised); border: 2px solid var(--accent); }
-  input[type="range"]::-moz-range-thumb { width: 10px; height: 10px; border-radius: 50%; background: var(--raised); border: 2px solid var(--accent); }
-  .field { color: var(--ink); }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
+  form {
+    display: grid;
+    gap: var(--s3);
+  }
+  label {
+    display: grid;
+    gap: var(--s1);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  .amount {
+    display: grid;
+    grid-template-columns: 1fr 84px;
+    gap: var(--s3);
+    align-items: center;
+  }
+  .both {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    color: var(--ink);
+  }
+  input[type="checkbox"] {
+    accent-color: var(--accent-fill);
+  }
+  input[type="range"] {
+    appearance: none;
+    height: 20px;
+    background: linear-gradient(var(--track), var(--track)) center / 100% 2px no-repeat;
+  }
+  input[type="range"]::-webkit-slider-thumb {
+    appearance: none;
+    width: 14px;
+    height: 14px;
+    border-radius: 50%;
+    background: var(--raised);
+    border: 2px solid var(--accent);
+  }
+  input[type="range"]::-moz-range-thumb {
+    width: 10px;
+    height: 10px;
+    border-radius: 50%;
+    background: var(--raised);
+    border: 2px solid var(--accent);
+  }
+  .field {
+    color: var(--ink);
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
 </style>

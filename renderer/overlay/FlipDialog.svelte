@@ -24,7 +24,10 @@
   const member = $derived(lab.member(host));
   const runs = $derived(member !== undefined && ["running", "starting", "paused"].includes(member.process));
   const chosen = $derived(files?.find((one) => one.name === file));
-  const places = $derived<readonly (readonly [FileRegion, string])[]>([...Object.entries(t.regions[chosen?.kind ?? "other"]) as [FileRegion, string][], ["offset", t.byte]]);
+  const places = $derived<readonly (readonly [FileRegion, string])[]>([
+    ...(Object.entries(t.regions[chosen?.kind ?? "other"]) as [FileRegion, string][]),
+    ["offset", t.byte],
+  ]);
 
   $effect(() => {
     const of = host;
@@ -55,8 +58,13 @@
 <Dialog title={t.title} wide {onclose}>
   <form onsubmit={apply}>
     <div class="row">
-      <label>{t.member}<select class="field" bind:value={host} data-testid="flip-host">{#each lab.members as one (one.host)}<option value={one.host}>{one.host}</option>{/each}</select></label>
-      <label class="wide">{t.file}
+      <label>
+        {t.member}<select class="field" bind:value={host} data-testid="flip-host">
+          {#each lab.members as one (one.host)}<option value={one.host}>{one.host}</option>{/each}
+        </select>
+      </label>
+      <label class="wide">
+        {t.file}
         <select class="field" bind:value={file} disabled={files === null || files.length === 0} data-testid="flip-file">
           {#each files ?? [] as one (one.name)}<option value={one.name}>{one.name} ({size(one.bytes)})</option>{/each}
         </select>
@@ -67,7 +75,16 @@
     {:else if files.length === 0}<p class="muted small" role="status">{t.nothing(host)}</p>{/if}
     <div class="row end">
       <div><span class="muted small">{t.where}</span><Segments label={t.where} choices={places} value={region} onchange={(one) => (region = one)} /></div>
-      {#if region === "offset"}<label>{t.offset}<input class="field right" type="number" min="0" max={Math.max(0, (chosen?.bytes ?? 1) - 1)} bind:value={offset} data-testid="flip-offset" /></label>{/if}
+      {#if region === "offset"}<label>
+          {t.offset}<input
+            class="field right"
+            type="number"
+            min="0"
+            max={Math.max(0, (chosen?.bytes ?? 1) - 1)}
+            bind:value={offset}
+            data-testid="flip-offset"
+          />
+        </label>{/if}
       <label>{t.bit}<input class="field right" type="number" min="0" max="7" bind:value={bit} data-testid="flip-bit" /></label>
     </div>
     <p class="muted small">{t.hints[chosen?.kind ?? "other"]}</p>
@@ -80,12 +97,39 @@
 </Dialog>
 
 <style>
-  form { display: grid; gap: var(--s3); }
-  label { display: grid; gap: var(--s1); font-size: var(--t-small); color: var(--ink-2); width: 84px; }
-  .row { display: flex; gap: var(--s3); flex-wrap: wrap; }
-  .row > div { display: grid; gap: var(--s1); }
-  .end { align-items: end; }
-  .wide { flex: 1; }
-  .field { color: var(--ink); width: 100%; }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
+  form {
+    display: grid;
+    gap: var(--s3);
+  }
+  label {
+    display: grid;
+    gap: var(--s1);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+    width: 84px;
+  }
+  .row {
+    display: flex;
+    gap: var(--s3);
+    flex-wrap: wrap;
+  }
+  .row > div {
+    display: grid;
+    gap: var(--s1);
+  }
+  .end {
+    align-items: end;
+  }
+  .wide {
+    flex: 1;
+  }
+  .field {
+    color: var(--ink);
+    width: 100%;
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
 </style>

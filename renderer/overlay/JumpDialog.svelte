@@ -22,7 +22,15 @@
 
 <Dialog title={t.jump} {onclose}>
   <form onsubmit={jump}>
-    <label>{t.jumpLabel}<input class="field" inputmode="numeric" bind:value={wanted} placeholder={t.jumpHint(columns.first, columns.last)} data-testid="jump-index" /></label>
+    <label>
+      {t.jumpLabel}<input
+        class="field"
+        inputmode="numeric"
+        bind:value={wanted}
+        placeholder={t.jumpHint(columns.first, columns.last)}
+        data-testid="jump-index"
+      />
+    </label>
     <footer>
       <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
       <button class="btn main">{t.jumpGo}</button>
@@ -31,8 +39,22 @@
 </Dialog>
 
 <style>
-  form { display: grid; gap: var(--s4); }
-  label { display: grid; gap: var(--s1); font-size: var(--t-small); color: var(--ink-2); }
-  .field { color: var(--ink); }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
+  form {
+    display: grid;
+    gap: var(--s4);
+  }
+  label {
+    display: grid;
+    gap: var(--s1);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  .field {
+    color: var(--ink);
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
 </style>

@@ -26,7 +26,10 @@
   }
 
   const found = $derived.by(() => {
-    const words = query.toLowerCase().split(/\s+/).filter((word) => word !== "");
+    const words = query
+      .toLowerCase()
+      .split(/\s+/)
+      .filter((word) => word !== "");
     if (words.length === 0) return actions.slice(0, SHOWN_MAX);
     const hits = actions
       .map((action, order) => ({ action, order, value: score(action.label, words) }))
@@ -35,10 +38,20 @@
       .map((hit) => hit.action);
     const index = Number(query.replace(/[,\s]/g, ""));
     if (Number.isInteger(index) && index > 0) {
-      hits.unshift({ id: "jump-to", label: `${text.log.jump} ${query.trim()}`, icon: "jump", run: () => (preferences.set("view", "log"), screen.jumpTo(index)) });
+      hits.unshift({
+        id: "jump-to",
+        label: `${text.log.jump} ${query.trim()}`,
+        icon: "jump",
+        run: () => (preferences.set("view", "log"), screen.jumpTo(index)),
+      });
     }
     for (const row of keys.rows.filter((one) => words.every((word) => one.name.toLowerCase().includes(word))).slice(0, 8)) {
-      hits.push({ id: `key ${row.key}`, label: row.name, icon: "keys", run: () => (preferences.set("view", "keys"), (screen.selection = { kind: "key", key: row.key })) });
+      hits.push({
+        id: `key ${row.key}`,
+        label: row.name,
+        icon: "keys",
+        run: () => (preferences.set("view", "keys"), (screen.selection = { kind: "key", key: row.key })),
+      });
     }
     return hits.slice(0, SHOWN_MAX);
   });
@@ -108,7 +121,17 @@
     </div>
     <div class="scroll list" id="{id}-list" role="listbox" tabindex="-1" aria-label={text.palette.label} bind:this={list}>
       {#each found as action, index (action.id)}
-        <div class="one" role="option" tabindex="-1" id="{id}-{index}" aria-selected={index === at} aria-disabled={(action.blocked ?? "") !== ""} onclick={() => choose(action)} onkeydown={() => undefined} onpointermove={() => (at = index)}>
+        <div
+          class="one"
+          role="option"
+          tabindex="-1"
+          id="{id}-{index}"
+          aria-selected={index === at}
+          aria-disabled={(action.blocked ?? "") !== ""}
+          onclick={() => choose(action)}
+          onkeydown={() => undefined}
+          onpointermove={() => (at = index)}
+        >
           <Icon name={action.icon ?? ""} />
           <span class="cut">{action.label}</span>
           <span class="grow"></span>
@@ -122,19 +145,79 @@
 </dialog>
 
 <style>
-  dialog { margin: 12vh auto auto; padding: 0; width: 560px; max-width: calc(100vw - 48px); color: var(--ink); background: var(--raised); border: 1px solid var(--line-strong); border-radius: 10px; box-shadow: var(--shadow); overflow: hidden; }
-  dialog::backdrop { background: var(--shade); }
-  .box { display: flex; flex-direction: column; max-height: 62vh; }
-  .ask { display: flex; align-items: center; gap: var(--s3); padding: 0 var(--s4); height: 44px; border-bottom: 1px solid var(--line); color: var(--ink-3); flex: none; }
-  input { flex: 1; background: none; border: 0; font-size: var(--t-title); color: var(--ink); height: 100%; }
-  input:focus-visible { box-shadow: none; }
-  input::placeholder { color: var(--ink-3); opacity: 1; }
-  .list { padding: var(--s1); }
-  .one { display: flex; align-items: center; gap: var(--s3); height: 30px; padding: 0 var(--s3); border-radius: var(--radius-s); }
-  .one :global(svg) { color: var(--ink-3); }
-  .one[aria-selected="true"] { background: var(--accent-soft); }
-  .one[aria-disabled="true"] .cut { color: var(--ink-3); }
-  .why { color: var(--ink-3); }
-  .none { padding: var(--s3) var(--s4) var(--s4); }
-  footer { padding: 6px var(--s4); border-top: 1px solid var(--line); }
+  dialog {
+    margin: 12vh auto auto;
+    padding: 0;
+    width: 560px;
+    max-width: calc(100vw - 48px);
+    color: var(--ink);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: 10px;
+    box-shadow: var(--shadow);
+    overflow: hidden;
+  }
+  dialog::backdrop {
+    background: var(--shade);
+  }
+  .box {
+    display: flex;
+    flex-direction: column;
+    max-height: 62vh;
+  }
+  .ask {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    padding: 0 var(--s4);
+    height: 44px;
+    border-bottom: 1px solid var(--line);
+    color: var(--ink-3);
+    flex: none;
+  }
+  input {
+    flex: 1;
+    background: none;
+    border: 0;
+    font-size: var(--t-title);
+    color: var(--ink);
+    height: 100%;
+  }
+  input:focus-visible {
+    box-shadow: none;
+  }
+  input::placeholder {
+    color: var(--ink-3);
+    opacity: 1;
+  }
+  .list {
+    padding: var(--s1);
+  }
+  .one {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    height: 30px;
+    padding: 0 var(--s3);
+    border-radius: var(--radius-s);
+  }
+  .one :global(svg) {
+    color: var(--ink-3);
+  }
+  .one[aria-selected="true"] {
+    background: var(--accent-soft);
+  }
+  .one[aria-disabled="true"] .cut {
+    color: var(--ink-3);
+  }
+  .why {
+    color: var(--ink-3);
+  }
+  .none {
+    padding: var(--s3) var(--s4) var(--s4);
+  }
+  footer {
+    padding: 6px var(--s4);
+    border-top: 1px solid var(--line);
+  }
 </style>

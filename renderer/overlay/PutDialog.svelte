@@ -36,8 +36,10 @@
 
 <Dialog title={request.editing ? t.editTitle : t.putTitle} wide {onclose}>
   <form onsubmit={put}>
-    <label>{t.keyLabel}<input class="field mono" bind:value={key} readonly={request.editing} autocomplete="off" spellcheck="false" data-testid="put-key" /></label>
-    <label>{t.valueLabel}<textarea class="field" rows="8" bind:value={value} spellcheck="false" data-testid="put-value"></textarea></label>
+    <label>
+      {t.keyLabel}<input class="field mono" bind:value={key} readonly={request.editing} autocomplete="off" spellcheck="false" data-testid="put-key" />
+    </label>
+    <label>{t.valueLabel}<textarea class="field" rows="8" bind:value spellcheck="false" data-testid="put-value"></textarea></label>
     <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">{failure === "" ? (request.binary ? t.binaryEdit : t.putHint) : failure}</p>
     <footer>
       <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
@@ -47,9 +49,24 @@
 </Dialog>
 
 <style>
-  form, label { display: grid; gap: var(--s1); }
-  form { gap: var(--s3); }
-  label { font-size: var(--t-small); color: var(--ink-2); }
-  .field { color: var(--ink); }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
+  form,
+  label {
+    display: grid;
+    gap: var(--s1);
+  }
+  form {
+    gap: var(--s3);
+  }
+  label {
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  .field {
+    color: var(--ink);
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
 </style>

@@ -43,7 +43,11 @@
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     failure = "";
-    const leftOut: LeftOut[] = [...(withoutTerminals || withoutKeys ? (["terminals"] as const) : []), ...(withoutKeys ? (["keys"] as const) : []), ...(withoutValues ? (["values"] as const) : [])];
+    const leftOut: LeftOut[] = [
+      ...(withoutTerminals || withoutKeys ? (["terminals"] as const) : []),
+      ...(withoutKeys ? (["keys"] as const) : []),
+      ...(withoutValues ? (["values"] as const) : []),
+    ];
     try {
       const blob = await rewind.makeFile({ ...chosen, note: note.trim(), leftOut });
       const name = fileName(rewind.facts?.lab ?? lab.present?.lab.name ?? "", chosen.from);
@@ -81,15 +85,58 @@
 </Dialog>
 
 <style>
-  form { display: grid; gap: var(--s3); }
-  label { display: grid; gap: var(--s1); font-size: var(--t-small); color: var(--ink-2); }
-  .line { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s1) var(--s3); }
-  .label { font-size: var(--t-small); color: var(--ink-2); }
-  .field { color: var(--ink); font-family: inherit; }
-  fieldset { border: 0; padding: 0; display: grid; gap: var(--s1); font-size: var(--t-small); color: var(--ink-2); }
-  legend { padding: 0 0 var(--s1); }
-  .check { display: flex; align-items: baseline; gap: var(--s2); color: var(--ink); }
-  .check input { flex: none; translate: 0 2px; accent-color: var(--accent-fill); }
-  p { overflow-wrap: anywhere; }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
+  form {
+    display: grid;
+    gap: var(--s3);
+  }
+  label {
+    display: grid;
+    gap: var(--s1);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  .line {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s3);
+  }
+  .label {
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  .field {
+    color: var(--ink);
+    font-family: inherit;
+  }
+  fieldset {
+    border: 0;
+    padding: 0;
+    display: grid;
+    gap: var(--s1);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  legend {
+    padding: 0 0 var(--s1);
+  }
+  .check {
+    display: flex;
+    align-items: baseline;
+    gap: var(--s2);
+    color: var(--ink);
+  }
+  .check input {
+    flex: none;
+    translate: 0 2px;
+    accent-color: var(--accent-fill);
+  }
+  p {
+    overflow-wrap: anywhere;
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
 </style>

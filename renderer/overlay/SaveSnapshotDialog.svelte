@@ -37,8 +37,11 @@
 
 <Dialog title={t.saveTitle} {onclose}>
   <form onsubmit={save}>
-    <label>{t.saveHost}
-      <select class="field" bind:value={host} onchange={() => (failure = "")} data-testid="snapshot-host">{#each lab.members as member (member.host)}<option>{member.host}</option>{/each}</select>
+    <label>
+      {t.saveHost}
+      <select class="field" bind:value={host} onchange={() => (failure = "")} data-testid="snapshot-host">
+        {#each lab.members as member (member.host)}<option>{member.host}</option>{/each}
+      </select>
     </label>
     <label>{t.savePath}<input class="field mono" bind:value={path} autocomplete="off" spellcheck="false" data-testid="snapshot-path" /></label>
     <p class="small {failure !== '' ? 'bad' : caution !== '' ? 'warn' : 'muted'}" role="status">{failure || caution || t.saveHint}</p>
@@ -50,10 +53,27 @@
 </Dialog>
 
 <style>
-  form, label { display: grid; gap: var(--s1); }
-  form { gap: var(--s3); }
-  label { font-size: var(--t-small); color: var(--ink-2); }
-  .field { color: var(--ink); }
-  p { overflow-wrap: anywhere; }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
+  form,
+  label {
+    display: grid;
+    gap: var(--s1);
+  }
+  form {
+    gap: var(--s3);
+  }
+  label {
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  .field {
+    color: var(--ink);
+  }
+  p {
+    overflow-wrap: anywhere;
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
 </style>

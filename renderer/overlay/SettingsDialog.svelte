@@ -16,31 +16,95 @@
 <Dialog title={t.title} {onclose}>
   <div class="rows">
     <span class="muted">{t.theme}</span>
-    <Segments label={t.theme} choices={[["system", t.system], ["light", t.light], ["dark", t.dark]] as const} value={preferences.get("theme")} onchange={(one) => preferences.set("theme", one)} />
+    <Segments
+      label={t.theme}
+      choices={[
+        ["system", t.system],
+        ["light", t.light],
+        ["dark", t.dark],
+      ] as const}
+      value={preferences.get("theme")}
+      onchange={(one) => preferences.set("theme", one)}
+    />
     <span class="muted">{t.contrast}</span>
-    <Segments label={t.contrast} choices={[["system", t.system], ["more", t.more]] as const} value={preferences.get("contrast")} onchange={(one) => preferences.set("contrast", one)} />
+    <Segments
+      label={t.contrast}
+      choices={[
+        ["system", t.system],
+        ["more", t.more],
+      ] as const}
+      value={preferences.get("contrast")}
+      onchange={(one) => preferences.set("contrast", one)}
+    />
     <span class="muted">{t.motion}</span>
-    <Segments label={t.motion} choices={[["on", t.motionOn], ["off", t.motionOff]] as const} value={preferences.get("moving") ? "on" : "off"} onchange={(one) => preferences.set("moving", one === "on")} />
+    <Segments
+      label={t.motion}
+      choices={[
+        ["on", t.motionOn],
+        ["off", t.motionOff],
+      ] as const}
+      value={preferences.get("moving") ? "on" : "off"}
+      onchange={(one) => preferences.set("moving", one === "on")}
+    />
     <span class="muted">{t.terminalSize}</span>
-    <Segments label={t.terminalSize} choices={sizes.map((one) => [one, one] as const)} value={String(preferences.get("terminalSize"))} onchange={(one) => preferences.set("terminalSize", Number(one))} />
+    <Segments
+      label={t.terminalSize}
+      choices={sizes.map((one) => [one, one] as const)}
+      value={String(preferences.get("terminalSize"))}
+      onchange={(one) => preferences.set("terminalSize", Number(one))}
+    />
     <span class="muted">{t.inspector}</span>
-    <Segments label={t.inspector} choices={[["right", t.right], ["left", t.left], ["hidden", t.hidden]] as const} value={preferences.get("inspector")} onchange={(one) => preferences.set("inspector", one)} />
+    <Segments
+      label={t.inspector}
+      choices={[
+        ["right", t.right],
+        ["left", t.left],
+        ["hidden", t.hidden],
+      ] as const}
+      value={preferences.get("inspector")}
+      onchange={(one) => preferences.set("inspector", one)}
+    />
     <span class="muted">{t.dock}</span>
-    <Segments label={t.dock} choices={[["bottom", t.below], ["right", t.right]] as const} value={preferences.get("dockSide")} onchange={(one) => preferences.set("dockSide", one)} />
+    <Segments
+      label={t.dock}
+      choices={[
+        ["bottom", t.below],
+        ["right", t.right],
+      ] as const}
+      value={preferences.get("dockSide")}
+      onchange={(one) => preferences.set("dockSide", one)}
+    />
     <span class="muted">{t.presenter}</span>
-    <button class="btn" data-testid="present" onclick={() => (onclose(), presentAction().run())}><Icon name="present" size={14} />{t.presentNow} <kbd>P</kbd></button>
+    <button class="btn" data-testid="present" onclick={() => (onclose(), presentAction().run())}>
+      <Icon name="present" size={14} />{t.presentNow} <kbd>P</kbd>
+    </button>
   </div>
   {#if lab.state !== null}
     <dl class="kv">
-      <dt>{t.labName}</dt><dd>{lab.state.lab.name}</dd>
-      <dt>{t.folder}</dt><dd class="mono">{lab.state.lab.folder}</dd>
-      <dt>{t.version}</dt><dd>{lab.state.lab.version}</dd>
-      <dt>{t.started}</dt><dd class="mono">{clock(lab.state.lab.startedAt)}</dd>
+      <dt>{t.labName}</dt>
+      <dd>{lab.state.lab.name}</dd>
+      <dt>{t.folder}</dt>
+      <dd class="mono">{lab.state.lab.folder}</dd>
+      <dt>{t.version}</dt>
+      <dd>{lab.state.lab.version}</dd>
+      <dt>{t.started}</dt>
+      <dd class="mono">{clock(lab.state.lab.startedAt)}</dd>
     </dl>
   {/if}
 </Dialog>
 
 <style>
-  .rows { display: grid; grid-template-columns: 104px auto; gap: var(--s2) 0; align-items: center; justify-items: start; }
-  .kv { padding: var(--s3) 0 0; font-size: inherit; border-top: 1px solid var(--line); grid-template-columns: 104px minmax(0, 1fr); }
+  .rows {
+    display: grid;
+    grid-template-columns: 104px auto;
+    gap: var(--s2) 0;
+    align-items: center;
+    justify-items: start;
+  }
+  .kv {
+    padding: var(--s3) 0 0;
+    font-size: inherit;
+    border-top: 1px solid var(--line);
+    grid-template-columns: 104px minmax(0, 1fr);
+  }
 </style>

@@ -8,11 +8,20 @@
 
 <Dialog title={text.shortcuts.title} wide {onclose}>
   <dl>
-    {#each text.shortcuts.rows as [keys, what] (keys)}<dt><kbd>{keys}</kbd></dt><dd class="muted">{what}</dd>{/each}
+    {#each text.shortcuts.rows as [keys, what] (keys)}<dt><kbd>{keys}</kbd></dt>
+      <dd class="muted">{what}</dd>{/each}
   </dl>
 </Dialog>
 
 <style>
-  dl { display: grid; grid-template-columns: 150px 1fr; row-gap: 6px; align-items: baseline; font-size: var(--t-small); }
-  dd { line-height: 17px; }
+  dl {
+    display: grid;
+    grid-template-columns: 150px 1fr;
+    row-gap: 6px;
+    align-items: baseline;
+    font-size: var(--t-small);
+  }
+  dd {
+    line-height: 17px;
+  }
 </style>

@@ -25,8 +25,18 @@
 <Dialog title={t.title(host)} {onclose}>
   <form onsubmit={apply}>
     <div class="amount">
-      <label>{t.label}<input class="field right" type="number" min="0" max={SKEW_MS_MAX / 1000} step="any" bind:value={seconds} data-testid="skew-seconds" /></label>
-      <Segments label={t.way} choices={[["ahead", t.ahead], ["behind", t.behind]] as const} value={way} onchange={(one) => (way = one)} />
+      <label>
+        {t.label}<input class="field right" type="number" min="0" max={SKEW_MS_MAX / 1000} step="any" bind:value={seconds} data-testid="skew-seconds" />
+      </label>
+      <Segments
+        label={t.way}
+        choices={[
+          ["ahead", t.ahead],
+          ["behind", t.behind],
+        ] as const}
+        value={way}
+        onchange={(one) => (way = one)}
+      />
     </div>
     <p class="muted small">{t.does}</p>
     <p class="muted small">{t.doesNot}</p>
@@ -38,10 +48,30 @@
 </Dialog>
 
 <style>
-  form, label { display: grid; gap: var(--s1); }
-  form { gap: var(--s3); }
-  label { font-size: var(--t-small); color: var(--ink-2); flex: 1; }
-  .amount { display: flex; align-items: end; gap: var(--s3); }
-  .field { color: var(--ink); }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
+  form,
+  label {
+    display: grid;
+    gap: var(--s1);
+  }
+  form {
+    gap: var(--s3);
+  }
+  label {
+    font-size: var(--t-small);
+    color: var(--ink-2);
+    flex: 1;
+  }
+  .amount {
+    display: flex;
+    align-items: end;
+    gap: var(--s3);
+  }
+  .field {
+    color: var(--ink);
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
 </style>

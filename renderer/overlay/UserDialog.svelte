@@ -46,9 +46,24 @@
 </Dialog>
 
 <style>
-  form, label { display: grid; gap: var(--s1); }
-  form { gap: var(--s3); }
-  label { font-size: var(--t-small); color: var(--ink-2); }
-  .field { color: var(--ink); }
-  footer { display: flex; align-items: center; gap: var(--s2); }
+  form,
+  label {
+    display: grid;
+    gap: var(--s1);
+  }
+  form {
+    gap: var(--s3);
+  }
+  label {
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  .field {
+    color: var(--ink);
+  }
+  footer {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+  }
 </style>

@@ -48,14 +48,53 @@
 </dialog>
 
 <style>
-  dialog { margin: auto; padding: 0; width: 420px; max-width: calc(100vw - 48px); max-height: calc(100vh - 96px); color: var(--ink); background: var(--raised); border: 1px solid var(--line-strong); border-radius: 10px; box-shadow: var(--shadow); scrollbar-width: thin; scrollbar-color: var(--line-strong) transparent; }
-  dialog.wide { width: 560px; }
-  dialog.broad { width: 880px; }
-  dialog::backdrop { background: var(--shade); }
-  dialog:focus-visible { border-radius: 10px; box-shadow: var(--shadow); }
-  .body { padding: var(--s3) var(--s4) var(--s4); display: grid; gap: var(--s3); }
+  dialog {
+    margin: auto;
+    padding: 0;
+    width: 420px;
+    max-width: calc(100vw - 48px);
+    max-height: calc(100vh - 96px);
+    color: var(--ink);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: 10px;
+    box-shadow: var(--shadow);
+    scrollbar-width: thin;
+    scrollbar-color: var(--line-strong) transparent;
+  }
+  dialog.wide {
+    width: 560px;
+  }
+  dialog.broad {
+    width: 880px;
+  }
+  dialog::backdrop {
+    background: var(--shade);
+  }
+  dialog:focus-visible {
+    border-radius: 10px;
+    box-shadow: var(--shadow);
+  }
+  .body {
+    padding: var(--s3) var(--s4) var(--s4);
+    display: grid;
+    gap: var(--s3);
+  }
   /* what a long dialog is for stays in sight */
-  .body :global(footer) { position: sticky; bottom: 0; margin: 0 calc(-1 * var(--s4)) calc(-1 * var(--s4)); padding: var(--s1) var(--s4) var(--s4); background: var(--raised); }
-  header { display: flex; align-items: center; justify-content: space-between; margin-right: -8px; }
-  h2 { font-size: var(--t-title); }
+  .body :global(footer) {
+    position: sticky;
+    bottom: 0;
+    margin: 0 calc(-1 * var(--s4)) calc(-1 * var(--s4));
+    padding: var(--s1) var(--s4) var(--s4);
+    background: var(--raised);
+  }
+  header {
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    margin-right: -8px;
+  }
+  h2 {
+    font-size: var(--t-title);
+  }
 </style>

@@ -19,6 +19,20 @@
 </div>
 
 <style>
-  .empty { margin: auto; padding: var(--s6); max-width: 400px; display: grid; gap: var(--s2); justify-items: center; text-align: center; }
-  code { background: var(--sunken); border: 1px solid var(--line); border-radius: var(--radius-s); padding: 3px 8px; margin-top: var(--s1); }
+  .empty {
+    margin: auto;
+    padding: var(--s6);
+    max-width: 400px;
+    display: grid;
+    gap: var(--s2);
+    justify-items: center;
+    text-align: center;
+  }
+  code {
+    background: var(--sunken);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-s);
+    padding: 3px 8px;
+    margin-top: var(--s1);
+  }
 </style>

@@ -11,9 +11,20 @@
 </svg>
 
 <style>
-  svg { flex: none; }
-  circle { fill: none; stroke-width: 2; }
-  .track { stroke: var(--track); }
-  .rest { stroke: var(--accent); }
-  .still { stroke: var(--ink-3); }
+  svg {
+    flex: none;
+  }
+  circle {
+    fill: none;
+    stroke-width: 2;
+  }
+  .track {
+    stroke: var(--track);
+  }
+  .rest {
+    stroke: var(--accent);
+  }
+  .still {
+    stroke: var(--ink-3);
+  }
 </style>

@@ -65,7 +65,10 @@
     </svg>
     <p class="micro faint foot">
       {#if lines.length === 1}<span>{t.span(span(to - from))}</span>{/if}
-      {#each lines as line, at (line.name)}{#if line.name !== "" && latest(line) >= 0}<span class="key k{at % 4}">{line.name} {print(latest(line))}</span>{/if}{/each}
+      {#each lines as line, at (line.name)}{#if line.name !== "" && latest(line) >= 0}<span class="key k{at % 4}">
+            {line.name}
+            {print(latest(line))}
+          </span>{/if}{/each}
       <!-- beside several names there is no room for it; the line's own top shows it -->
       {#if lines.filter((line) => line.name !== "").length < 2}<span class="grow"></span><span class="nowrap">{t.most(print(most))}</span>{/if}
     </p>
@@ -73,15 +76,81 @@
 </figure>
 
 <style>
-  figure { border: 1px solid var(--line); border-radius: var(--radius); background: var(--surface); padding: var(--s2) var(--s3); min-width: 0; display: grid; gap: var(--s1); align-content: start; }
-  figcaption { display: flex; justify-content: space-between; gap: var(--s2); font-size: var(--t-small); }
-  svg { width: 100%; height: 56px; display: block; overflow: visible; }
-  path { fill: none; vector-effect: non-scaling-stroke; }
-  .base { stroke: var(--line); }
-  .line { stroke-width: 1.5; stroke-linecap: round; stroke-linejoin: round; }
-  .l0 { stroke: var(--term-line-4); } .l1 { stroke: var(--term-line-5); stroke-dasharray: 4 2; } .l2 { stroke: var(--term-line-2); stroke-dasharray: 1 3; } .l3 { stroke: var(--term-line-6); stroke-dasharray: 6 2 1 2; }
-  .key::before { content: ""; display: inline-block; width: 12px; margin-right: 4px; vertical-align: 3px; border-top: 2px solid var(--term-line-4); }
-  .k1::before { border-top-style: dashed; border-color: var(--term-line-5); } .k2::before { border-top-style: dotted; border-color: var(--term-line-2); } .k3::before { border-top-style: dashed; border-color: var(--term-line-6); }
-  .foot { display: flex; flex-wrap: wrap; gap: 0 var(--s2); }
-  .none { height: 56px; }
+  figure {
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--surface);
+    padding: var(--s2) var(--s3);
+    min-width: 0;
+    display: grid;
+    gap: var(--s1);
+    align-content: start;
+  }
+  figcaption {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--s2);
+    font-size: var(--t-small);
+  }
+  svg {
+    width: 100%;
+    height: 56px;
+    display: block;
+    overflow: visible;
+  }
+  path {
+    fill: none;
+    vector-effect: non-scaling-stroke;
+  }
+  .base {
+    stroke: var(--line);
+  }
+  .line {
+    stroke-width: 1.5;
+    stroke-linecap: round;
+    stroke-linejoin: round;
+  }
+  .l0 {
+    stroke: var(--term-line-4);
+  }
+  .l1 {
+    stroke: var(--term-line-5);
+    stroke-dasharray: 4 2;
+  }
+  .l2 {
+    stroke: var(--term-line-2);
+    stroke-dasharray: 1 3;
+  }
+  .l3 {
+    stroke: var(--term-line-6);
+    stroke-dasharray: 6 2 1 2;
+  }
+  .key::before {
+    content: "";
+    display: inline-block;
+    width: 12px;
+    margin-right: 4px;
+    vertical-align: 3px;
+    border-top: 2px solid var(--term-line-4);
+  }
+  .k1::before {
+    border-top-style: dashed;
+    border-color: var(--term-line-5);
+  }
+  .k2::before {
+    border-top-style: dotted;
+    border-color: var(--term-line-2);
+  }
+  .k3::before {
+    border-top-style: dashed;
+    border-color: var(--term-line-6);
+  }
+  .foot {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--s2);
+  }
+  .none {
+    height: 56px;
+  }
 </style>

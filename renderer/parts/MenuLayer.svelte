@@ -45,11 +45,22 @@
   }
 </script>
 
-<div class="layer" role="presentation" onpointerdown={(event) => event.target === event.currentTarget && close()} oncontextmenu={(event) => event.preventDefault()}>
+<div
+  class="layer"
+  role="presentation"
+  onpointerdown={(event) => event.target === event.currentTarget && close()}
+  oncontextmenu={(event) => event.preventDefault()}
+>
   <div class="menu" role="menu" tabindex="-1" aria-label={menu.label} {@attach place} {onkeydown}>
     {#each menu.actions as action, at (action.id)}
       {#if action.separated === true && at > 0}<hr />{/if}
-      <button role="menuitem" class:bad={action.tone === "bad"} aria-disabled={(action.blocked ?? "") !== ""} title={action.blocked ?? ""} onclick={() => choose(action)}>
+      <button
+        role="menuitem"
+        class:bad={action.tone === "bad"}
+        aria-disabled={(action.blocked ?? "") !== ""}
+        title={action.blocked ?? ""}
+        onclick={() => choose(action)}
+      >
         <Icon name={action.icon ?? ""} />
         <span class="grow cut">{action.label}</span>
         {#if action.keys !== undefined}<kbd>{action.keys}</kbd>{/if}
@@ -59,14 +70,56 @@
 </div>
 
 <style>
-  .layer { position: fixed; inset: 0; z-index: 30; }
-  .menu { position: absolute; min-width: 208px; max-width: 380px; max-height: calc(100vh - 16px); overflow-y: auto; scrollbar-width: thin; padding: var(--s1); background: var(--raised); border: 1px solid var(--line-strong); border-radius: 8px; box-shadow: var(--shadow); }
-  .menu:focus-visible { border-radius: 8px; }
-  hr { border: 0; border-top: 1px solid var(--line); margin: var(--s1) calc(-1 * var(--s1)); }
-  button { display: flex; align-items: center; gap: var(--s2); width: 100%; height: var(--row); padding: 0 var(--s2); border-radius: var(--radius-s); }
-  button :global(svg) { color: var(--ink-3); }
-  button.bad :global(svg) { color: currentColor; }
-  button:hover, button:focus-visible { background: var(--accent-soft); box-shadow: none; }
-  button[aria-disabled="true"] { color: var(--ink-3); }
-  button[aria-disabled="true"] > * { opacity: .6; }
+  .layer {
+    position: fixed;
+    inset: 0;
+    z-index: 30;
+  }
+  .menu {
+    position: absolute;
+    min-width: 208px;
+    max-width: 380px;
+    max-height: calc(100vh - 16px);
+    overflow-y: auto;
+    scrollbar-width: thin;
+    padding: var(--s1);
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    border-radius: 8px;
+    box-shadow: var(--shadow);
+  }
+  .menu:focus-visible {
+    border-radius: 8px;
+  }
+  hr {
+    border: 0;
+    border-top: 1px solid var(--line);
+    margin: var(--s1) calc(-1 * var(--s1));
+  }
+  button {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    width: 100%;
+    height: var(--row);
+    padding: 0 var(--s2);
+    border-radius: var(--radius-s);
+  }
+  button :global(svg) {
+    color: var(--ink-3);
+  }
+  button.bad :global(svg) {
+    color: currentColor;
+  }
+  button:hover,
+  button:focus-visible {
+    background: var(--accent-soft);
+    box-shadow: none;
+  }
+  button[aria-disabled="true"] {
+    color: var(--ink-3);
+  }
+  button[aria-disabled="true"] > * {
+    opacity: 0.6;
+  }
 </style>

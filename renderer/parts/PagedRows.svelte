@@ -29,5 +29,7 @@
 </VirtualList>
 
 <style>
-  .wait { padding-left: 14px; }
+  .wait {
+    padding-left: 14px;
+  }
 </style>

@@ -30,9 +30,32 @@
 </div>
 
 <style>
-  .seg { display: inline-flex; border: 1px solid var(--line); border-radius: var(--radius); padding: 1px; background: var(--sunken); flex: none; }
-  button { font-size: var(--t-small); white-space: nowrap; line-height: 22px; padding: 0 8px; border-radius: 4px; color: var(--ink-2); }
-  button:hover { color: var(--ink); }
-  button[aria-checked="true"] { background: var(--raised); color: var(--ink); font-weight: 500; box-shadow: 0 0 0 1px var(--line-strong); }
-  button:focus-visible { box-shadow: var(--focus); }
+  .seg {
+    display: inline-flex;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    padding: 1px;
+    background: var(--sunken);
+    flex: none;
+  }
+  button {
+    font-size: var(--t-small);
+    white-space: nowrap;
+    line-height: 22px;
+    padding: 0 8px;
+    border-radius: 4px;
+    color: var(--ink-2);
+  }
+  button:hover {
+    color: var(--ink);
+  }
+  button[aria-checked="true"] {
+    background: var(--raised);
+    color: var(--ink);
+    font-weight: 500;
+    box-shadow: 0 0 0 1px var(--line-strong);
+  }
+  button:focus-visible {
+    box-shadow: var(--focus);
+  }
 </style>

@@ -60,13 +60,55 @@
 ></div>
 
 <style>
-  .splitter { position: absolute; z-index: 3; touch-action: none; }
-  .x { left: -4px; top: 0; bottom: 0; width: 8px; cursor: col-resize; }
-  .x.end { left: auto; right: -4px; }
-  .y { top: -4px; left: 0; right: 0; height: 8px; cursor: row-resize; }
-  .splitter::before { content: ""; position: absolute; border-radius: 2px; background: transparent; transition: background var(--change); }
-  .x::before { left: 3px; top: 0; bottom: 0; width: 2px; }
-  .y::before { top: 4px; left: 50%; width: 32px; margin-left: -16px; height: 3px; background: var(--line-strong); }
-  .splitter:hover::before, .splitter:focus-visible::before { background: var(--accent); }
-  .splitter:focus-visible { box-shadow: none; }
+  .splitter {
+    position: absolute;
+    z-index: 3;
+    touch-action: none;
+  }
+  .x {
+    left: -4px;
+    top: 0;
+    bottom: 0;
+    width: 8px;
+    cursor: col-resize;
+  }
+  .x.end {
+    left: auto;
+    right: -4px;
+  }
+  .y {
+    top: -4px;
+    left: 0;
+    right: 0;
+    height: 8px;
+    cursor: row-resize;
+  }
+  .splitter::before {
+    content: "";
+    position: absolute;
+    border-radius: 2px;
+    background: transparent;
+    transition: background var(--change);
+  }
+  .x::before {
+    left: 3px;
+    top: 0;
+    bottom: 0;
+    width: 2px;
+  }
+  .y::before {
+    top: 4px;
+    left: 50%;
+    width: 32px;
+    margin-left: -16px;
+    height: 3px;
+    background: var(--line-strong);
+  }
+  .splitter:hover::before,
+  .splitter:focus-visible::before {
+    background: var(--accent);
+  }
+  .splitter:focus-visible {
+    box-shadow: none;
+  }
 </style>

@@ -23,7 +23,20 @@
     readonly onvisible?: (first: number, last: number) => void;
     readonly row: Snippet<[T]>;
   }
-  const { items, keyOf, label, rowHeight = 28, selected = null, anchorTop = false, flood = false, testid = "", onchoose, onnearend, onvisible, row }: Props = $props();
+  const {
+    items,
+    keyOf,
+    label,
+    rowHeight = 28,
+    selected = null,
+    anchorTop = false,
+    flood = false,
+    testid = "",
+    onchoose,
+    onnearend,
+    onvisible,
+    row,
+  }: Props = $props();
 
   const OVERSCAN = 8;
   /** where the newest are in front and looked at, rows out of sight are drawn for nothing */
@@ -94,7 +107,14 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const page = Math.max(1, Math.floor(height / rowHeight) - 1);
-    const moves: Record<string, number> = { ArrowDown: cursor + 1, ArrowUp: cursor - 1, PageDown: cursor + page, PageUp: cursor - page, Home: 0, End: items.length - 1 };
+    const moves: Record<string, number> = {
+      ArrowDown: cursor + 1,
+      ArrowUp: cursor - 1,
+      PageDown: cursor + page,
+      PageUp: cursor - page,
+      Home: 0,
+      End: items.length - 1,
+    };
     const wanted = moves[event.key];
     if (wanted === undefined || items.length === 0) return;
     event.preventDefault();
@@ -140,10 +160,34 @@
 </div>
 
 <style>
-  .list { flex: 1; position: relative; scrollbar-gutter: stable; }
-  .all { position: relative; overflow: hidden; }
-  .row { position: absolute; left: 0; right: 0; top: 0; display: flex; align-items: center; contain: strict; border-left: 2px solid transparent; }
-  .row:hover { background: var(--hover); }
-  .row[aria-selected="true"] { background: var(--accent-soft); border-left-color: var(--accent); }
-  .list:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
+  .list {
+    flex: 1;
+    position: relative;
+    scrollbar-gutter: stable;
+  }
+  .all {
+    position: relative;
+    overflow: hidden;
+  }
+  .row {
+    position: absolute;
+    left: 0;
+    right: 0;
+    top: 0;
+    display: flex;
+    align-items: center;
+    contain: strict;
+    border-left: 2px solid transparent;
+  }
+  .row:hover {
+    background: var(--hover);
+  }
+  .row[aria-selected="true"] {
+    background: var(--accent-soft);
+    border-left-color: var(--accent);
+  }
+  .list:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
 </style>

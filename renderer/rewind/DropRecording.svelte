@@ -24,12 +24,36 @@
 />
 
 {#if over > 0}
-  <div class="drop" role="status" data-testid="drop"><div><p class="strong">{text.rewind.drop}</p><p class="muted small">{text.rewind.dropHint}</p></div></div>
+  <div class="drop" role="status" data-testid="drop">
+    <div>
+      <p class="strong">{text.rewind.drop}</p>
+      <p class="muted small">{text.rewind.dropHint}</p>
+    </div>
+  </div>
 {/if}
 
 <style>
-  .drop { position: fixed; inset: 0; z-index: 40; display: grid; place-items: center; background: var(--shade); pointer-events: none; }
-  .drop div { padding: var(--s6) var(--s8); background: var(--raised); border: 2px dashed var(--accent); border-radius: 10px; text-align: center; box-shadow: var(--shadow); }
-  p { font-size: var(--t-title); }
-  p.small { font-size: var(--t-small); }
+  .drop {
+    position: fixed;
+    inset: 0;
+    z-index: 40;
+    display: grid;
+    place-items: center;
+    background: var(--shade);
+    pointer-events: none;
+  }
+  .drop div {
+    padding: var(--s6) var(--s8);
+    background: var(--raised);
+    border: 2px dashed var(--accent);
+    border-radius: 10px;
+    text-align: center;
+    box-shadow: var(--shadow);
+  }
+  p {
+    font-size: var(--t-title);
+  }
+  p.small {
+    font-size: var(--t-small);
+  }
 </style>

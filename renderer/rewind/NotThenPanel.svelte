@@ -9,5 +9,7 @@
 <p class="muted">{text.rewind.panel}</p>
 
 <style>
-  p { padding: 0 var(--s4) var(--s3); }
+  p {
+    padding: 0 var(--s4) var(--s3);
+  }
 </style>

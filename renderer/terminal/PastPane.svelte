@@ -46,14 +46,27 @@
 </script>
 
 {#if output === undefined}
-  <p class="none muted small" data-testid="past-terminal-none">{rewind.facts?.leftOut.includes("terminals") === true ? t.terminalsLeftOut : t.noTerminal(host)}</p>
+  <p class="none muted small" data-testid="past-terminal-none">
+    {rewind.facts?.leftOut.includes("terminals") === true ? t.terminalsLeftOut : t.noTerminal(host)}
+  </p>
 {:else}
   {#key host}<div class="home" data-testid="past-terminal" {@attach inPane}></div>{/key}
 {/if}
 
 <style>
-  .home { height: 100%; min-width: 0; overflow: hidden; }
-  .home :global(.xterm) { height: 100%; }
-  .home :global(.xterm .xterm-viewport) { background: none; overflow: hidden; }
-  .none { padding: var(--s1) 0; }
+  .home {
+    height: 100%;
+    min-width: 0;
+    overflow: hidden;
+  }
+  .home :global(.xterm) {
+    height: 100%;
+  }
+  .home :global(.xterm .xterm-viewport) {
+    background: none;
+    overflow: hidden;
+  }
+  .none {
+    padding: var(--s1) 0;
+  }
 </style>

@@ -23,14 +23,32 @@
 </script>
 
 <div class="search" role="search">
-  <input class="field" aria-label={t.searchLabel} placeholder={t.search} bind:value={term} oninput={() => find(false)} {onkeydown} {@attach (input: HTMLInputElement) => input.focus()} />
+  <input
+    class="field"
+    aria-label={t.searchLabel}
+    placeholder={t.search}
+    bind:value={term}
+    oninput={() => find(false)}
+    {onkeydown}
+    {@attach (input: HTMLInputElement) => input.focus()}
+  />
   <button class="btn quiet icon" aria-label={t.previous} onclick={() => find(true)}><Icon name="up" size={14} /></button>
   <button class="btn quiet icon" aria-label={t.next} onclick={() => find(false)}><Icon name="down" size={14} /></button>
   <button class="btn quiet icon" aria-label={t.closeSearch} onclick={() => terminals.closeSearch()}><Icon name="close" size={14} /></button>
 </div>
 
 <style>
-  .search { display: flex; align-items: center; }
-  .field { height: 24px; width: 180px; margin-right: var(--s1); }
-  .btn { height: 24px; width: 24px; }
+  .search {
+    display: flex;
+    align-items: center;
+  }
+  .field {
+    height: 24px;
+    width: 180px;
+    margin-right: var(--s1);
+  }
+  .btn {
+    height: 24px;
+    width: 24px;
+  }
 </style>

@@ -55,13 +55,46 @@
 </div>
 
 <style>
-  .pane-head { height: 44px; padding-right: var(--s2); }
-  h2 { font-size: var(--t-title); }
-  .body { display: grid; gap: var(--s3); padding: 0 var(--s4) var(--s4); }
-  ul, li { display: grid; gap: var(--s2); }
-  .offer { display: grid; grid-template-columns: 18px minmax(0, 1fr); gap: 2px var(--s2); padding: var(--s2) var(--s3); border: 1px solid var(--line-strong); border-radius: var(--radius); background: var(--raised); transition: background var(--change); }
-  .offer :global(svg) { grid-row: span 3; margin-top: 1px; color: var(--accent); }
-  .offer.first { border-color: var(--accent); background: var(--accent-soft); }
-  .offer[aria-disabled="false"]:hover { background: var(--hover); }
-  .offer[aria-disabled="true"] { opacity: .55; }
+  .pane-head {
+    height: 44px;
+    padding-right: var(--s2);
+  }
+  h2 {
+    font-size: var(--t-title);
+  }
+  .body {
+    display: grid;
+    gap: var(--s3);
+    padding: 0 var(--s4) var(--s4);
+  }
+  ul,
+  li {
+    display: grid;
+    gap: var(--s2);
+  }
+  .offer {
+    display: grid;
+    grid-template-columns: 18px minmax(0, 1fr);
+    gap: 2px var(--s2);
+    padding: var(--s2) var(--s3);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+    background: var(--raised);
+    transition: background var(--change);
+  }
+  .offer :global(svg) {
+    grid-row: span 3;
+    margin-top: 1px;
+    color: var(--accent);
+  }
+  .offer.first {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+  .offer[aria-disabled="false"]:hover {
+    background: var(--hover);
+  }
+  .offer[aria-disabled="true"] {
+    opacity: 0.55;
+  }
 </style>

@@ -26,13 +26,42 @@
 </script>
 
 {#if box !== undefined}
-  <div class="pointer" aria-hidden="true" data-testid="tour-pointer" style:left="{box.x}px" style:top="{box.y}px" style:width="{box.width}px" style:height="{box.height}px">
+  <div
+    class="pointer"
+    aria-hidden="true"
+    data-testid="tour-pointer"
+    style:left="{box.x}px"
+    style:top="{box.y}px"
+    style:width="{box.width}px"
+    style:height="{box.height}px"
+  >
     <b class="micro" class:below={box.y < 16}>{number}</b>
   </div>
 {/if}
 
 <style>
-  .pointer { position: fixed; z-index: 15; border: 2px solid var(--accent); border-radius: 8px; pointer-events: none; }
-  b { position: absolute; left: -14px; top: -14px; display: grid; place-items: center; width: 20px; height: 20px; border-radius: 50%; background: var(--accent-fill); color: var(--accent-ink); font-weight: 600; }
-  b.below { top: auto; bottom: -14px; }
+  .pointer {
+    position: fixed;
+    z-index: 15;
+    border: 2px solid var(--accent);
+    border-radius: 8px;
+    pointer-events: none;
+  }
+  b {
+    position: absolute;
+    left: -14px;
+    top: -14px;
+    display: grid;
+    place-items: center;
+    width: 20px;
+    height: 20px;
+    border-radius: 50%;
+    background: var(--accent-fill);
+    color: var(--accent-ink);
+    font-weight: 600;
+  }
+  b.below {
+    top: auto;
+    bottom: -14px;
+  }
 </style>

@@ -61,20 +61,43 @@
 
 <div class="step">
   <p>{step.says}</p>
-  {#if step.type !== undefined}<code>{#each step.type.line.split(/(?<= )/) as word, at (at)}<span>{word}</span>{/each}</code>{/if}
+  {#if step.type !== undefined}<code>
+      {#each step.type.line.split(/(?<= )/) as word, at (at)}<span>{word}</span>{/each}
+    </code>{/if}
   {#if attempt.failure !== ""}<p class="small bad" role="alert">{attempt.failure}</p>{/if}
   <button class="btn" class:main={step.type === undefined} aria-disabled={!ready} data-testid="tour-go" bind:this={button} onclick={go}>
     {step.type === undefined ? (step.press?.label ?? onward) : t.typeIt}
   </button>
-  <p class="small {trouble === '' ? 'muted' : 'warn'}" role="status">{trouble || (reached ? "" : step.type === undefined ? step.waiting : t.enter(step.type.host))}</p>
+  <p class="small {trouble === '' ? 'muted' : 'warn'}" role="status">
+    {trouble || (reached ? "" : step.type === undefined ? step.waiting : t.enter(step.type.host))}
+  </p>
   {#if lab.connected}<Pointer at={step.at} {number} />{/if}
 </div>
 
 <style>
-  .step { grid-column: 1 / -1; display: grid; gap: var(--s3); justify-items: start; overflow-wrap: anywhere; }
-  code { justify-self: stretch; padding: var(--s1) var(--s2); border: 1px solid var(--line); border-radius: var(--radius-s); background: var(--sunken); }
+  .step {
+    grid-column: 1 / -1;
+    display: grid;
+    gap: var(--s3);
+    justify-items: start;
+    overflow-wrap: anywhere;
+  }
+  code {
+    justify-self: stretch;
+    padding: var(--s1) var(--s2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-s);
+    background: var(--sunken);
+  }
   /* no flag is broken at its hyphens */
-  code span { display: inline-block; white-space: pre-wrap; }
-  [aria-disabled="true"] { opacity: .55; }
-  p:empty { position: absolute; }
+  code span {
+    display: inline-block;
+    white-space: pre-wrap;
+  }
+  [aria-disabled="true"] {
+    opacity: 0.55;
+  }
+  p:empty {
+    position: absolute;
+  }
 </style>

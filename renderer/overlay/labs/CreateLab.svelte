@@ -54,17 +54,102 @@
     </div>
   </fieldset>
   <div class="numbers">
-    <label>{t.members}<input class="field" type="number" min="0" max="9" value={shape.voters} oninput={(event) => (shape = { ...shape, voters: amount(event) })} data-testid="lab-members" /></label>
-    <label>{t.learners}<input class="field" type="number" min="0" max="2" value={shape.learners} oninput={(event) => (shape = { ...shape, learners: amount(event) })} data-testid="lab-learners" /></label>
-    <label>{t.spare}<input class="field" type="number" min="0" max="9" value={shape.spare} oninput={(event) => (shape = { ...shape, spare: amount(event) })} data-testid="lab-spare" /></label>
-    <div class="over">{t.etcd}<Segments label={t.etcd} choices={[["3.7", "3.7"], ["3.6", "3.6"]] as const} value={shape.etcd} onchange={(etcd) => (shape = { ...shape, etcd })} /></div>
-    <div class="over">{t.flags}<Segments label={t.flags} choices={[["3.6", t.flagsOf["3.6"]], ["3.4", t.flagsOf["3.4"]]] as const} value={shape.flags} onchange={(flags) => (shape = { ...shape, flags })} /></div>
-    <div class="over">{t.flavour}<Segments label={t.flavour} choices={[["systemd", t.flavourOf.systemd], ["kubeadm", t.flavourOf.kubeadm]] as const} value={shape.flavour} onchange={(flavour) => (shape = settledShape({ ...shape, flavour, etcd: flavour === "kubeadm" ? usualEtcd(flavour) : shape.etcd }))} /></div>
+    <label>
+      {t.members}<input
+        class="field"
+        type="number"
+        min="0"
+        max="9"
+        value={shape.voters}
+        oninput={(event) => (shape = { ...shape, voters: amount(event) })}
+        data-testid="lab-members"
+      />
+    </label>
+    <label>
+      {t.learners}<input
+        class="field"
+        type="number"
+        min="0"
+        max="2"
+        value={shape.learners}
+        oninput={(event) => (shape = { ...shape, learners: amount(event) })}
+        data-testid="lab-learners"
+      />
+    </label>
+    <label>
+      {t.spare}<input
+        class="field"
+        type="number"
+        min="0"
+        max="9"
+        value={shape.spare}
+        oninput={(event) => (shape = { ...shape, spare: amount(event) })}
+        data-testid="lab-spare"
+      />
+    </label>
+    <div class="over">
+      {t.etcd}<Segments
+        label={t.etcd}
+        choices={[
+          ["3.7", "3.7"],
+          ["3.6", "3.6"],
+        ] as const}
+        value={shape.etcd}
+        onchange={(etcd) => (shape = { ...shape, etcd })}
+      />
+    </div>
+    <div class="over">
+      {t.flags}<Segments
+        label={t.flags}
+        choices={[
+          ["3.6", t.flagsOf["3.6"]],
+          ["3.4", t.flagsOf["3.4"]],
+        ] as const}
+        value={shape.flags}
+        onchange={(flags) => (shape = { ...shape, flags })}
+      />
+    </div>
+    <div class="over">
+      {t.flavour}<Segments
+        label={t.flavour}
+        choices={[
+          ["systemd", t.flavourOf.systemd],
+          ["kubeadm", t.flavourOf.kubeadm],
+        ] as const}
+        value={shape.flavour}
+        onchange={(flavour) => (shape = settledShape({ ...shape, flavour, etcd: flavour === "kubeadm" ? usualEtcd(flavour) : shape.etcd }))}
+      />
+    </div>
   </div>
-  <label class="tick"><input type="checkbox" checked={shape.tls} disabled={shape.flavour === "kubeadm"} onchange={(event) => (shape = { ...shape, tls: event.currentTarget.checked })} data-testid="lab-tls" />{t.withTls}</label>
-  <label class="tick"><input type="checkbox" checked={shape.auth} onchange={(event) => (shape = { ...shape, auth: event.currentTarget.checked })} data-testid="lab-auth" />{t.withAuth}</label>
-  <label class="tick"><input type="checkbox" checked={shape.kubernetes} disabled={shape.flavour === "kubeadm"} onchange={(event) => (shape = { ...shape, kubernetes: event.currentTarget.checked })} data-testid="lab-kubernetes" />{t.withKubernetes}</label>
-  <p class="small {failure === '' && problem === '' ? 'muted' : 'bad'}" role="status">{underWay ? t.creating : failure || problem || (shape.tls || shape.auth ? t.profile : t.shapeOf(shape))}</p>
+  <label class="tick">
+    <input
+      type="checkbox"
+      checked={shape.tls}
+      disabled={shape.flavour === "kubeadm"}
+      onchange={(event) => (shape = { ...shape, tls: event.currentTarget.checked })}
+      data-testid="lab-tls"
+    />{t.withTls}
+  </label>
+  <label class="tick">
+    <input
+      type="checkbox"
+      checked={shape.auth}
+      onchange={(event) => (shape = { ...shape, auth: event.currentTarget.checked })}
+      data-testid="lab-auth"
+    />{t.withAuth}
+  </label>
+  <label class="tick">
+    <input
+      type="checkbox"
+      checked={shape.kubernetes}
+      disabled={shape.flavour === "kubeadm"}
+      onchange={(event) => (shape = { ...shape, kubernetes: event.currentTarget.checked })}
+      data-testid="lab-kubernetes"
+    />{t.withKubernetes}
+  </label>
+  <p class="small {failure === '' && problem === '' ? 'muted' : 'bad'}" role="status">
+    {underWay ? t.creating : failure || problem || (shape.tls || shape.auth ? t.profile : t.shapeOf(shape))}
+  </p>
   <footer>
     <button type="button" class="btn" onclick={onback}>{t.back}</button>
     <button class="btn main" disabled={underWay || !lab.online || name === "" || problem !== ""} data-testid="lab-create">{t.createGo}</button>
@@ -72,20 +157,81 @@
 </form>
 
 <style>
-  form { display: grid; gap: var(--s3); }
-  fieldset { border: 0; padding: 0; min-width: 0; }
-  legend { padding: 0 0 var(--s1); font-size: var(--t-small); color: var(--ink-2); }
-  .over, .numbers label { display: grid; gap: var(--s1); font-size: var(--t-small); color: var(--ink-2); align-content: start; }
-  .cards { display: grid; grid-template-columns: 1fr 1fr; gap: 6px; }
-  .card { display: flex; gap: var(--s2); padding: 6px var(--s2); border: 1px solid var(--line); border-radius: var(--radius); align-items: start; }
-  .card:hover { background: var(--hover); }
-  .card.chosen { border-color: var(--accent); background: var(--accent-soft); }
-  .card > span { display: grid; min-width: 0; }
-  .card input { margin-top: 3px; }
-  .numbers { display: flex; flex-wrap: wrap; gap: var(--s3) var(--s4); }
-  .numbers label { width: 84px; }
-  .tick { display: flex; gap: var(--s2); align-items: center; font-size: var(--t-small); }
-  input[type="checkbox"], input[type="radio"] { accent-color: var(--accent-fill); flex: none; }
-  .field { color: var(--ink); width: 100%; }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
+  form {
+    display: grid;
+    gap: var(--s3);
+  }
+  fieldset {
+    border: 0;
+    padding: 0;
+    min-width: 0;
+  }
+  legend {
+    padding: 0 0 var(--s1);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  .over,
+  .numbers label {
+    display: grid;
+    gap: var(--s1);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+    align-content: start;
+  }
+  .cards {
+    display: grid;
+    grid-template-columns: 1fr 1fr;
+    gap: 6px;
+  }
+  .card {
+    display: flex;
+    gap: var(--s2);
+    padding: 6px var(--s2);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    align-items: start;
+  }
+  .card:hover {
+    background: var(--hover);
+  }
+  .card.chosen {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+  .card > span {
+    display: grid;
+    min-width: 0;
+  }
+  .card input {
+    margin-top: 3px;
+  }
+  .numbers {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s3) var(--s4);
+  }
+  .numbers label {
+    width: 84px;
+  }
+  .tick {
+    display: flex;
+    gap: var(--s2);
+    align-items: center;
+    font-size: var(--t-small);
+  }
+  input[type="checkbox"],
+  input[type="radio"] {
+    accent-color: var(--accent-fill);
+    flex: none;
+  }
+  .field {
+    color: var(--ink);
+    width: 100%;
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
 </style>

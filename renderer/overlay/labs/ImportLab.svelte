@@ -17,7 +17,15 @@
   }
 </script>
 
-<LabForm hint={t.importHint} go={t.importGo} doing={t.importing} ready={path.trim() !== "" && (name === "" || nameProblem(name) === "")} testid="lab-go" {onback} ongo={go}>
+<LabForm
+  hint={t.importHint}
+  go={t.importGo}
+  doing={t.importing}
+  ready={path.trim() !== "" && (name === "" || nameProblem(name) === "")}
+  testid="lab-go"
+  {onback}
+  ongo={go}
+>
   <label>{t.importPath}<input class="field mono" bind:value={path} autocomplete="off" spellcheck="false" data-testid="lab-path" /></label>
   <label>{t.importName}<input class="field" bind:value={name} autocomplete="off" spellcheck="false" data-testid="lab-name" /></label>
 </LabForm>

@@ -48,9 +48,25 @@
 </form>
 
 <style>
-  form { display: grid; gap: var(--s3); }
-  p { overflow-wrap: anywhere; }
-  footer { display: flex; justify-content: flex-end; gap: var(--s2); }
-  form :global(label) { display: grid; gap: var(--s1); font-size: var(--t-small); color: var(--ink-2); }
-  form :global(.field) { color: var(--ink); }
+  form {
+    display: grid;
+    gap: var(--s3);
+  }
+  p {
+    overflow-wrap: anywhere;
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+    gap: var(--s2);
+  }
+  form :global(label) {
+    display: grid;
+    gap: var(--s1);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+  }
+  form :global(.field) {
+    color: var(--ink);
+  }
 </style>

@@ -54,13 +54,25 @@
 
 <div class="table" data-testid="labs">
   {#if labs.failure !== ""}
-    <p class="bad small" role="alert"><b class="strong">{t.failed}</b> {labs.failure} <button class="btn" onclick={() => void labs.load()}>{t.again}</button></p>
+    <p class="bad small" role="alert">
+      <b class="strong">{t.failed}</b>
+      {labs.failure} <button class="btn" onclick={() => void labs.load()}>{t.again}</button>
+    </p>
   {/if}
   <div class="head micro faint" aria-hidden="true">
-    <span class="name">{t.columns.name}</span><span class="shape">{t.columns.shape}</span><span class="size">{t.columns.size}</span><span class="used">{t.columns.used}</span><span class="state">{t.columns.state}</span>
+    <span class="name">{t.columns.name}</span><span class="shape">{t.columns.shape}</span><span class="size">{t.columns.size}</span><span class="used">
+      {t.columns.used}
+    </span><span class="state">{t.columns.state}</span>
   </div>
   {#if labs.loaded}
-    <VirtualList items={labs.all} keyOf={(one) => one.id} label={t.list} selected={selected?.id ?? null} testid="labs-list" onchoose={(one) => (chosen = one.id)}>
+    <VirtualList
+      items={labs.all}
+      keyOf={(one) => one.id}
+      label={t.list}
+      selected={selected?.id ?? null}
+      testid="labs-list"
+      onchoose={(one) => (chosen = one.id)}
+    >
       {#snippet row(item)}
         <span class="name strong cut" title={item.folder}>{item.name}</span>
         <span class="shape">
@@ -71,7 +83,9 @@
             {#if item.shape.auth}<span class="badge">{t.auth}</span>{/if}
             {#if item.shape.etcd === "3.6"}<span class="badge">{t.oldEtcd}</span>{/if}
             {#if item.shape.flags === "3.4"}<span class="badge">{t.oldFlags}</span>{/if}
-            {#if item.shape.flavour === "kubeadm"}<span class="badge">{t.kubeadm}</span>{:else if item.shape.kubernetes}<span class="badge">{t.kubernetes}</span>{/if}
+            {#if item.shape.flavour === "kubeadm"}<span class="badge">{t.kubeadm}</span>{:else if item.shape.kubernetes}<span class="badge">
+                {t.kubernetes}
+              </span>{/if}
           {/if}
         </span>
         <span class="size muted">{size(item.bytes)}</span>
@@ -83,8 +97,12 @@
 </div>
 <p class="small muted where">{t.where(labs.folder)}</p>
 <footer>
-  <button class="btn" disabled={!lab.online} data-testid="labs-new" onclick={() => (screen.dialog = { kind: "labs", page: { name: "create" } })}><Icon name="plus" size={14} />{t.create}</button>
-  <button class="btn" disabled={!lab.online} data-testid="labs-import" onclick={() => (screen.dialog = { kind: "labs", page: { name: "import" } })}>{t.importOne}</button>
+  <button class="btn" disabled={!lab.online} data-testid="labs-new" onclick={() => (screen.dialog = { kind: "labs", page: { name: "create" } })}>
+    <Icon name="plus" size={14} />{t.create}
+  </button>
+  <button class="btn" disabled={!lab.online} data-testid="labs-import" onclick={() => (screen.dialog = { kind: "labs", page: { name: "import" } })}>
+    {t.importOne}
+  </button>
   <span class="grow"></span>
   {@render button("delete", t.remove, () => go("delete"), "danger")}
   {@render button("stop", t.stop, stop)}
@@ -95,15 +113,70 @@
 </footer>
 
 <style>
-  .table { display: flex; flex-direction: column; height: min(340px, 46vh); border: 1px solid var(--line); border-radius: var(--radius); overflow: hidden; background: var(--sunken); }
-  .head { display: flex; align-items: center; height: 26px; padding-left: 2px; border-bottom: 1px solid var(--line); scrollbar-gutter: stable; overflow: hidden; scrollbar-width: thin; flex: none; }
-  .name { flex: 1 1 150px; min-width: 90px; padding-left: var(--s3); }
-  .shape { flex: 1 1 240px; min-width: 170px; padding-left: var(--s2); display: flex; gap: var(--s1); align-items: center; }
-  .size { flex: 0 0 76px; text-align: right; font-size: var(--t-small); }
-  .used { flex: 0 0 118px; padding-left: var(--s4); font-size: var(--t-small); white-space: nowrap; }
-  .state { flex: 0 0 124px; padding-left: var(--s2); display: flex; align-items: center; }
-  .head .size, .head .used { font-size: inherit; }
-  .where { overflow-wrap: anywhere; }
-  .none { padding: var(--s4); }
-  footer { display: flex; flex-wrap: wrap; gap: var(--s2); align-items: center; }
+  .table {
+    display: flex;
+    flex-direction: column;
+    height: min(340px, 46vh);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    overflow: hidden;
+    background: var(--sunken);
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    height: 26px;
+    padding-left: 2px;
+    border-bottom: 1px solid var(--line);
+    scrollbar-gutter: stable;
+    overflow: hidden;
+    scrollbar-width: thin;
+    flex: none;
+  }
+  .name {
+    flex: 1 1 150px;
+    min-width: 90px;
+    padding-left: var(--s3);
+  }
+  .shape {
+    flex: 1 1 240px;
+    min-width: 170px;
+    padding-left: var(--s2);
+    display: flex;
+    gap: var(--s1);
+    align-items: center;
+  }
+  .size {
+    flex: 0 0 76px;
+    text-align: right;
+    font-size: var(--t-small);
+  }
+  .used {
+    flex: 0 0 118px;
+    padding-left: var(--s4);
+    font-size: var(--t-small);
+    white-space: nowrap;
+  }
+  .state {
+    flex: 0 0 124px;
+    padding-left: var(--s2);
+    display: flex;
+    align-items: center;
+  }
+  .head .size,
+  .head .used {
+    font-size: inherit;
+  }
+  .where {
+    overflow-wrap: anywhere;
+  }
+  .none {
+    padding: var(--s4);
+  }
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--s2);
+    align-items: center;
+  }
 </style>

@@ -13,16 +13,36 @@
   const others = $derived(labs.all.filter((one) => one.state === "running" && !one.shown && one.id !== about.id).length);
 </script>
 
-<LabForm hint={[t.leftHint[left], t.leftOthers(others)].join(" ").trim()} go={t.openGo} doing={t.opening} ready={!about.shown} testid="lab-go" {onback} ongo={() => labs.show(about.id, left)}>
+<LabForm
+  hint={[t.leftHint[left], t.leftOthers(others)].join(" ").trim()}
+  go={t.openGo}
+  doing={t.opening}
+  ready={!about.shown}
+  testid="lab-go"
+  {onback}
+  ongo={() => labs.show(about.id, left)}
+>
   <p>{t.openHint(about.state === "running")}</p>
   {#if shown !== undefined}
     <div class="choice">
       <span class="small muted">{t.leaves(shown.name)}</span>
-      <Segments label={t.leaves(shown.name)} choices={[["runs", t.left.runs], ["stops", t.left.stops]] as const} value={left} onchange={(one) => (left = one)} />
+      <Segments
+        label={t.leaves(shown.name)}
+        choices={[
+          ["runs", t.left.runs],
+          ["stops", t.left.stops],
+        ] as const}
+        value={left}
+        onchange={(one) => (left = one)}
+      />
     </div>
   {/if}
 </LabForm>
 
 <style>
-  .choice { display: grid; gap: var(--s1); justify-items: start; }
+  .choice {
+    display: grid;
+    gap: var(--s1);
+    justify-items: start;
+  }
 </style>

@@ -16,4 +16,13 @@
   }
 </script>
 
-<LabForm hint={t.saveHint(labs.saved)} warning={running ? t.stopFirst(about.name) : ""} go={t.saveGo} doing={t.saving} ready testid="lab-go" {onback} ongo={go} />
+<LabForm
+  hint={t.saveHint(labs.saved)}
+  warning={running ? t.stopFirst(about.name) : ""}
+  go={t.saveGo}
+  doing={t.saving}
+  ready
+  testid="lab-go"
+  {onback}
+  ongo={go}
+/>

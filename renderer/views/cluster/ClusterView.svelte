@@ -21,9 +21,26 @@
     <h1>{text.views.cluster}</h1>
     {#if lab.state !== null}<span class="count">{lab.members.every(isBare) ? t.hosts(lab.members.length) : t.members(lab.members.length)}</span>{/if}
     <span class="grow"></span>
-    <button class="btn" aria-pressed={lab.mail.stepping} disabled={stepAction().blocked !== ""} data-testid="step" title={stepAction().label} onclick={() => stepAction().run()}><Icon name="step" size={14} />{t.step}</button>
+    <button
+      class="btn"
+      aria-pressed={lab.mail.stepping}
+      disabled={stepAction().blocked !== ""}
+      data-testid="step"
+      title={stepAction().label}
+      onclick={() => stepAction().run()}
+    >
+      <Icon name="step" size={14} />{t.step}
+    </button>
     <Pace />
-    <Segments label={t.layout} choices={[["ring", t.ring], ["rows", t.rows]] as const} value={layout} onchange={(one) => preferences.set("layout", one)} />
+    <Segments
+      label={t.layout}
+      choices={[
+        ["ring", t.ring],
+        ["rows", t.rows],
+      ] as const}
+      value={layout}
+      onchange={(one) => preferences.set("layout", one)}
+    />
   </div>
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
@@ -38,5 +55,7 @@
 </section>
 
 <style>
-  .view { container: cluster / size; }
+  .view {
+    container: cluster / size;
+  }
 </style>

@@ -21,11 +21,44 @@
 </div>
 
 <style>
-  .legend { display: flex; gap: var(--s4); padding: 0 var(--s4) var(--s2); font-size: var(--t-micro); line-height: 20px; height: 28px; color: var(--ink-3); flex: none; white-space: nowrap; }
+  .legend {
+    display: flex;
+    gap: var(--s4);
+    padding: 0 var(--s4) var(--s2);
+    font-size: var(--t-micro);
+    line-height: 20px;
+    height: 28px;
+    color: var(--ink-3);
+    flex: none;
+    white-space: nowrap;
+  }
   /* what does not fit goes to a second line, which is out of sight */
-  .shapes { display: flex; flex-wrap: wrap; gap: 0 var(--s4); height: 20px; overflow: hidden; flex: 1 1 0; min-width: 0; }
-  span { display: inline-flex; align-items: center; gap: 6px; height: 20px; }
-  i { width: 8px; height: 8px; border-radius: 50%; border: 1.5px solid currentColor; }
-  .filled { background: currentColor; }
-  .beat { width: 5px; height: 5px; }
+  .shapes {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--s4);
+    height: 20px;
+    overflow: hidden;
+    flex: 1 1 0;
+    min-width: 0;
+  }
+  span {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    height: 20px;
+  }
+  i {
+    width: 8px;
+    height: 8px;
+    border-radius: 50%;
+    border: 1.5px solid currentColor;
+  }
+  .filled {
+    background: currentColor;
+  }
+  .beat {
+    width: 5px;
+    height: 5px;
+  }
 </style>

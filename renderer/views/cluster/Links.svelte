@@ -33,8 +33,12 @@
         if (from === undefined || to === undefined) return [];
         const down = [a, b].some((member) => ["down", "starting", "bare"].includes(shapeOf(member)));
         const leader = lab.standing?.leader?.host;
-        const cut = lab.faults.some((fault) => fault.kind === "cut" && ((fault.host === a.host && fault.to === b.host) || (fault.host === b.host && fault.to === a.host)));
-        return [{ a: a.host, b: b.host, ends: rims(from, to, RIM), look: cut ? "cut" : down ? "down" : a.host === leader || b.host === leader ? "led" : "plain" }];
+        const cut = lab.faults.some(
+          (fault) => fault.kind === "cut" && ((fault.host === a.host && fault.to === b.host) || (fault.host === b.host && fault.to === a.host)),
+        );
+        return [
+          { a: a.host, b: b.host, ends: rims(from, to, RIM), look: cut ? "cut" : down ? "down" : a.host === leader || b.host === leader ? "led" : "plain" },
+        ];
       }),
     ),
   );
@@ -49,7 +53,10 @@
       const cutThere = there.some((fault) => fault.kind === "cut");
       const cutBack = back.some((fault) => fault.kind === "cut");
       if (cutThere && cutBack) found.push({ key: `${a}=${b}`, at: along(...ends, 0.5), label: "", cut: true });
-      for (const [from, to, faults, cut, other] of [[a, b, there, cutThere, cutBack], [b, a, back, cutBack, cutThere]] as const) {
+      for (const [from, to, faults, cut, other] of [
+        [a, b, there, cutThere, cutBack],
+        [b, a, back, cutBack, cutThere],
+      ] as const) {
         const rest = faults.filter((fault) => fault.kind !== "cut");
         const way: readonly [Point, Point] = from === a ? ends : [ends[1], ends[0]];
         if (cut && !other) found.push({ key: `${from}x${to}`, at: along(way[0], way[1], NEAR_SENDER, 6), label: t.linkLabel(from, to), cut: true });
@@ -81,14 +88,51 @@
 {/each}
 
 <style>
-  .hit { stroke: transparent; stroke-width: 18; fill: none; pointer-events: stroke; }
-  .line { fill: none; stroke: var(--line); stroke-width: 1; transition: stroke var(--change); pointer-events: none; }
-  .led .line { stroke: var(--line-strong); }
-  .down .line { stroke-dasharray: 2 4; }
-  .cut .line { stroke: var(--bad); stroke-dasharray: 2 4; opacity: .7; }
-  .link:hover .line { stroke: var(--accent); stroke-width: 1.5; opacity: 1; }
-  .mark { pointer-events: none; }
-  .cross { stroke: var(--bad); stroke-width: 2; fill: none; }
-  text { font: 11px/1 var(--sans); fill: var(--ink-2); stroke: var(--ground); stroke-width: 4; paint-order: stroke; }
-  text.warn { fill: var(--warn); }
+  .hit {
+    stroke: transparent;
+    stroke-width: 18;
+    fill: none;
+    pointer-events: stroke;
+  }
+  .line {
+    fill: none;
+    stroke: var(--line);
+    stroke-width: 1;
+    transition: stroke var(--change);
+    pointer-events: none;
+  }
+  .led .line {
+    stroke: var(--line-strong);
+  }
+  .down .line {
+    stroke-dasharray: 2 4;
+  }
+  .cut .line {
+    stroke: var(--bad);
+    stroke-dasharray: 2 4;
+    opacity: 0.7;
+  }
+  .link:hover .line {
+    stroke: var(--accent);
+    stroke-width: 1.5;
+    opacity: 1;
+  }
+  .mark {
+    pointer-events: none;
+  }
+  .cross {
+    stroke: var(--bad);
+    stroke-width: 2;
+    fill: none;
+  }
+  text {
+    font: 11px/1 var(--sans);
+    fill: var(--ink-2);
+    stroke: var(--ground);
+    stroke-width: 4;
+    paint-order: stroke;
+  }
+  text.warn {
+    fill: var(--warn);
+  }
 </style>

@@ -133,30 +133,104 @@
   </svg>
 </button>
 {#if shape === "down" || shape === "paused"}
-  <p class="since" data-testid="since" style:left="{place.x - 80}px" style:top="{place.y + 42}px">{text.cluster.since(member.host, text.process[member.process], span(screen.now - member.processSince))}</p>
+  <p class="since" data-testid="since" style:left="{place.x - 80}px" style:top="{place.y + 42}px">
+    {text.cluster.since(member.host, text.process[member.process], span(screen.now - member.processSince))}
+  </p>
 {/if}
 
 <style>
   /* above another member's facts: where members were dragged close to each other, each can still be taken */
-  .member-node { position: absolute; z-index: 1; width: 80px; height: 80px; border-radius: 50%; touch-action: none; }
-  .member-node:focus-visible { border-radius: 50%; }
-  .member-node.selected::after { content: ""; position: absolute; inset: -3px; border-radius: 50%; border: 2px solid var(--accent); }
-  svg { display: block; }
-  .body { fill: var(--tc); stroke: var(--edge); stroke-width: 1.5; transition: fill var(--change); }
-  .faded { fill-opacity: .45; }
-  .rim { fill: none; stroke: var(--track); stroke-width: 2; }
+  .member-node {
+    position: absolute;
+    z-index: 1;
+    width: 80px;
+    height: 80px;
+    border-radius: 50%;
+    touch-action: none;
+  }
+  .member-node:focus-visible {
+    border-radius: 50%;
+  }
+  .member-node.selected::after {
+    content: "";
+    position: absolute;
+    inset: -3px;
+    border-radius: 50%;
+    border: 2px solid var(--accent);
+  }
+  svg {
+    display: block;
+  }
+  .body {
+    fill: var(--tc);
+    stroke: var(--edge);
+    stroke-width: 1.5;
+    transition: fill var(--change);
+  }
+  .faded {
+    fill-opacity: 0.45;
+  }
+  .rim {
+    fill: none;
+    stroke: var(--track);
+    stroke-width: 2;
+  }
   /* a follower's timer is nearly full all the time: it must not pass for the leader's ring */
-  .rim.left { stroke: var(--ink-3); stroke-width: 1.25; }
-  .rim.lead { stroke: var(--ink); stroke-width: 4; }
-  .rim.stand { stroke: var(--ink); stroke-dasharray: 5 4; }
-  .hollow { fill: none; stroke: var(--ink-3); stroke-width: 1.5; }
-  .hollow.dashed { stroke-dasharray: 4 4; }
-  .name { font: 600 14px var(--sans); fill: var(--tc-ink); text-anchor: middle; }
-  .name.open { fill: var(--ink-2); }
-  .tm { font: 500 10px var(--sans); fill: var(--tc-ink); text-anchor: middle; }
-  .bars { stroke: var(--tc-ink); stroke-width: 2.5; }
-  .vote { fill: none; stroke: var(--tc-ink); stroke-width: 1.2; }
-  .vote.have { fill: var(--tc-ink); }
-  .vote.no { stroke-dasharray: 1.5 1.5; }
-  .since { position: absolute; width: 160px; text-align: center; font-size: 11px; line-height: 16px; color: var(--ink-2); pointer-events: none; }
+  .rim.left {
+    stroke: var(--ink-3);
+    stroke-width: 1.25;
+  }
+  .rim.lead {
+    stroke: var(--ink);
+    stroke-width: 4;
+  }
+  .rim.stand {
+    stroke: var(--ink);
+    stroke-dasharray: 5 4;
+  }
+  .hollow {
+    fill: none;
+    stroke: var(--ink-3);
+    stroke-width: 1.5;
+  }
+  .hollow.dashed {
+    stroke-dasharray: 4 4;
+  }
+  .name {
+    font: 600 14px var(--sans);
+    fill: var(--tc-ink);
+    text-anchor: middle;
+  }
+  .name.open {
+    fill: var(--ink-2);
+  }
+  .tm {
+    font: 500 10px var(--sans);
+    fill: var(--tc-ink);
+    text-anchor: middle;
+  }
+  .bars {
+    stroke: var(--tc-ink);
+    stroke-width: 2.5;
+  }
+  .vote {
+    fill: none;
+    stroke: var(--tc-ink);
+    stroke-width: 1.2;
+  }
+  .vote.have {
+    fill: var(--tc-ink);
+  }
+  .vote.no {
+    stroke-dasharray: 1.5 1.5;
+  }
+  .since {
+    position: absolute;
+    width: 160px;
+    text-align: center;
+    font-size: 11px;
+    line-height: 16px;
+    color: var(--ink-2);
+    pointer-events: none;
+  }
 </style>

@@ -31,12 +31,36 @@
 
 <label class:slow={shown > 1} title={t.pace}>
   <span class="small muted">{t.paceOf(shown)}</span>
-  <input type="range" min="0" max={PACES.length - 1} step="1" value={at} aria-label={t.pace} aria-valuetext={t.paceOf(shown)} disabled={!lab.connected} data-testid="pace" onchange={choose} />
+  <input
+    type="range"
+    min="0"
+    max={PACES.length - 1}
+    step="1"
+    value={at}
+    aria-label={t.pace}
+    aria-valuetext={t.paceOf(shown)}
+    disabled={!lab.connected}
+    data-testid="pace"
+    onchange={choose}
+  />
 </label>
 
 <style>
-  label { display: flex; align-items: center; gap: var(--s2); }
-  label span { min-width: 54px; text-align: right; }
-  .slow span { color: var(--warn); font-weight: 600; }
-  input { width: 92px; accent-color: var(--accent); }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+  }
+  label span {
+    min-width: 54px;
+    text-align: right;
+  }
+  .slow span {
+    color: var(--warn);
+    font-weight: 600;
+  }
+  input {
+    width: 92px;
+    accent-color: var(--accent);
+  }
 </style>

@@ -46,7 +46,8 @@
     const ring = sides.find((one) => one.some((each) => each !== host && !apart.isAway(each))) ?? [];
     const together = home ? [...ring.filter((one) => one !== host), host] : side;
     const already = sides.some((one) => one.length === together.length && together.every((each) => one.includes(each)));
-    if (!already) act(home ? text.actions.joinOf(host) : text.actions.isolateOf(host), "fault.partition", { side: together }, (done) => done || apart.home(host));
+    if (!already)
+      act(home ? text.actions.joinOf(host) : text.actions.isolateOf(host), "fault.partition", { side: together }, (done) => done || apart.home(host));
   }
 
   function leaveBe(event: KeyboardEvent): void {
@@ -87,46 +88,138 @@
 <svelte:window onkeydowncapture={leaveBe} />
 
 <div class="stage">
-<div class="ring" bind:clientWidth={width} bind:clientHeight={height}>
-  <svg {width} {height} aria-hidden="true">
-    <Links {places} />
-  </svg>
-  <div class="flights" aria-hidden="true" {@attach fly}></div>
-  <ul aria-label={text.cluster.members(lab.members.length)}>
-    {#each lab.members as member (member.host)}
-      {@const place = places.get(member.host)}
-      {#if place !== undefined}
-        <li data-testid="member-{member.host}" data-role={roleOf(member) ?? ""} data-process={member.process}>
-          <MemberNode {member} {place} {apart} separated={sides.length > 1 && (apart.isAway(member.host) || sides[0]?.includes(member.host) !== true)} ondrop={dropped} />
-          {#if apart.carried?.host !== member.host}<MemberFacts {member} {place} {tight} {height} short={isCrossed(place, all)} />{/if}
-        </li>
-      {/if}
-    {/each}
-  </ul>
-  <p class="carry" role="status" class:shown={apart.carried !== null} data-testid="carry">{apart.carried === null ? "" : text.cluster.carry(apart.carried.host, apart.carried.home, apart.carried.side)}</p>
-</div>
+  <div class="ring" bind:clientWidth={width} bind:clientHeight={height}>
+    <svg {width} {height} aria-hidden="true">
+      <Links {places} />
+    </svg>
+    <div class="flights" aria-hidden="true" {@attach fly}></div>
+    <ul aria-label={text.cluster.members(lab.members.length)}>
+      {#each lab.members as member (member.host)}
+        {@const place = places.get(member.host)}
+        {#if place !== undefined}
+          <li data-testid="member-{member.host}" data-role={roleOf(member) ?? ""} data-process={member.process}>
+            <MemberNode
+              {member}
+              {place}
+              {apart}
+              separated={sides.length > 1 && (apart.isAway(member.host) || sides[0]?.includes(member.host) !== true)}
+              ondrop={dropped}
+            />
+            {#if apart.carried?.host !== member.host}<MemberFacts {member} {place} {tight} {height} short={isCrossed(place, all)} />{/if}
+          </li>
+        {/if}
+      {/each}
+    </ul>
+    <p class="carry" role="status" class:shown={apart.carried !== null} data-testid="carry">
+      {apart.carried === null ? "" : text.cluster.carry(apart.carried.host, apart.carried.home, apart.carried.side)}
+    </p>
+  </div>
 </div>
 <Legend {undrawn} />
 
 <style>
-  .carry { position: absolute; left: 50%; bottom: var(--s2); translate: -50% 0; max-width: 90%; padding: 2px 10px; border-radius: var(--radius); font-size: var(--t-small); pointer-events: none; visibility: hidden; }
-  .carry.shown { visibility: visible; background: var(--raised); border: 1px solid var(--line-strong); box-shadow: var(--shadow); }
-  .stage { flex: 1; display: flex; min-height: 0; }
-  .ring { position: relative; flex: 1; min-width: 0; overflow: hidden; }
+  .carry {
+    position: absolute;
+    left: 50%;
+    bottom: var(--s2);
+    translate: -50% 0;
+    max-width: 90%;
+    padding: 2px 10px;
+    border-radius: var(--radius);
+    font-size: var(--t-small);
+    pointer-events: none;
+    visibility: hidden;
+  }
+  .carry.shown {
+    visibility: visible;
+    background: var(--raised);
+    border: 1px solid var(--line-strong);
+    box-shadow: var(--shadow);
+  }
+  .stage {
+    flex: 1;
+    display: flex;
+    min-height: 0;
+  }
+  .ring {
+    position: relative;
+    flex: 1;
+    min-width: 0;
+    overflow: hidden;
+  }
   /* a wall of a screen: members grow with it */
-  @container cluster (min-width: 1900px) and (min-height: 1000px) { .stage { zoom: 1.5; } }
-  @container cluster (min-width: 2900px) and (min-height: 1500px) { .stage { zoom: 2; } }
-  svg { position: absolute; left: 0; top: 0; overflow: visible; }
+  @container cluster (min-width: 1900px) and (min-height: 1000px) {
+    .stage {
+      zoom: 1.5;
+    }
+  }
+  @container cluster (min-width: 2900px) and (min-height: 1500px) {
+    .stage {
+      zoom: 2;
+    }
+  }
+  svg {
+    position: absolute;
+    left: 0;
+    top: 0;
+    overflow: visible;
+  }
   /* above the members: what lies over a thing that moves is drawn on a picture of its own, and again for each flight */
-  .flights { position: absolute; inset: 0; z-index: 2; pointer-events: none; }
-  .flights :global(.flight) { position: absolute; left: -8px; top: -8px; width: 16px; height: 16px; will-change: transform; pointer-events: auto; }
+  .flights {
+    position: absolute;
+    inset: 0;
+    z-index: 2;
+    pointer-events: none;
+  }
+  .flights :global(.flight) {
+    position: absolute;
+    left: -8px;
+    top: -8px;
+    width: 16px;
+    height: 16px;
+    will-change: transform;
+    pointer-events: auto;
+  }
   /* a moving thing is hard to hit */
-  .flights :global(.flight::before) { content: ""; position: absolute; inset: -6px; border-radius: 50%; }
-  .flights :global(.flight:hover::before) { box-shadow: inset 0 0 0 1.5px var(--accent); }
-  .flights :global(svg) { display: block; overflow: visible; fill: var(--tc); stroke: var(--tc-line); stroke-width: 1.5; }
-  .flights :global(.reply svg) { fill: var(--ground); }
-  .flights :global(path) { fill: none; stroke-width: 1.3; }
-  .flights :global(.lost svg) { stroke: var(--bad); stroke-width: 2; }
-  .flights :global(.lost path) { stroke-width: 2; }
-  .flights :global(span) { position: absolute; pointer-events: none; font: 11px/1 var(--sans); white-space: nowrap; color: var(--ink-2); text-shadow: 0 0 2px var(--ground), 0 0 2px var(--ground), 0 0 3px var(--ground); }
+  .flights :global(.flight::before) {
+    content: "";
+    position: absolute;
+    inset: -6px;
+    border-radius: 50%;
+  }
+  .flights :global(.flight:hover::before) {
+    box-shadow: inset 0 0 0 1.5px var(--accent);
+  }
+  .flights :global(svg) {
+    display: block;
+    overflow: visible;
+    fill: var(--tc);
+    stroke: var(--tc-line);
+    stroke-width: 1.5;
+  }
+  .flights :global(.reply svg) {
+    fill: var(--ground);
+  }
+  .flights :global(path) {
+    fill: none;
+    stroke-width: 1.3;
+  }
+  .flights :global(.lost svg) {
+    stroke: var(--bad);
+    stroke-width: 2;
+  }
+  .flights :global(.lost path) {
+    stroke-width: 2;
+  }
+  .flights :global(span) {
+    position: absolute;
+    pointer-events: none;
+    font: 11px/1 var(--sans);
+    white-space: nowrap;
+    color: var(--ink-2);
+    text-shadow:
+      0 0 2px var(--ground),
+      0 0 2px var(--ground),
+      0 0 3px var(--ground);
+  }
 </style>

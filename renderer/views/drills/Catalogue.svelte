@@ -21,10 +21,17 @@
   let wishing = $state(false);
   let starting = $state(false);
   const shown = $derived(
-    drills.all.filter((one) => (level === "*" || String(one.level) === level) && (flavour === "*" || one.flavour === flavour) && `${one.title} ${one.name}`.toLowerCase().includes(words.toLowerCase())),
+    drills.all.filter(
+      (one) =>
+        (level === "*" || String(one.level) === level) &&
+        (flavour === "*" || one.flavour === flavour) &&
+        `${one.title} ${one.name}`.toLowerCase().includes(words.toLowerCase()),
+    ),
   );
   /** the chosen one, or what comes next for this learner */
-  const chosen = $derived(drills.all.find((one) => one.name === drills.chosen) ?? shown.find((one) => one.problem === "" && one.best?.passed !== true) ?? shown[0]);
+  const chosen = $derived(
+    drills.all.find((one) => one.name === drills.chosen) ?? shown.find((one) => one.problem === "" && one.best?.passed !== true) ?? shown[0],
+  );
   /** where the keyboard was last */
   let at = $state("");
   /** one stop on the way of Tab for the whole list: arrow keys lead through it */
@@ -61,8 +68,29 @@
 
 <div class="bar">
   <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={words} />
-  <Segments label={t.level} choices={[["*", t.allLevels], ["1", "1"], ["2", "2"], ["3", "3"], ["4", "4"], ["5", "5"]] as const} value={level} onchange={(one) => (level = one)} />
-  <Segments label={t.flavour} choices={[["*", t.allFlavours], ["systemd", "systemd"], ["kubeadm", "kubeadm"]] as const} value={flavour} onchange={(one) => (flavour = one)} />
+  <Segments
+    label={t.level}
+    choices={[
+      ["*", t.allLevels],
+      ["1", "1"],
+      ["2", "2"],
+      ["3", "3"],
+      ["4", "4"],
+      ["5", "5"],
+    ] as const}
+    value={level}
+    onchange={(one) => (level = one)}
+  />
+  <Segments
+    label={t.flavour}
+    choices={[
+      ["*", t.allFlavours],
+      ["systemd", "systemd"],
+      ["kubeadm", "kubeadm"],
+    ] as const}
+    value={flavour}
+    onchange={(one) => (flavour = one)}
+  />
   <button class="btn" disabled={!drills.loaded || !lab.online} data-testid="exam-wish" onclick={() => (wishing = true)}>{t.exam.open}</button>
 </div>
 {#if wishing}<ExamWish onclose={() => (wishing = false)} />{/if}
@@ -77,13 +105,23 @@
     <ul class="scroll" aria-label={t.list} data-testid="drills-list" {onkeydown}>
       {#each shown as one (one.name)}
         <li>
-          <button aria-current={one.name === chosen?.name} tabindex={one === entry ? 0 : -1} onfocus={() => (at = one.name)} data-testid="drill-{one.name}" onclick={() => (drills.chosen = one.name)}>
-            <span class="mark" class:good={one.best?.passed} class:bad={one.problem !== ""}><Icon name={one.problem !== "" ? "alarm" : one.best?.passed === true ? "check" : "circle"} /></span>
+          <button
+            aria-current={one.name === chosen?.name}
+            tabindex={one === entry ? 0 : -1}
+            onfocus={() => (at = one.name)}
+            data-testid="drill-{one.name}"
+            onclick={() => (drills.chosen = one.name)}
+          >
+            <span class="mark" class:good={one.best?.passed} class:bad={one.problem !== ""}>
+              <Icon name={one.problem !== "" ? "alarm" : one.best?.passed === true ? "check" : "circle"} />
+            </span>
             <span class="unseen">{t.mark(one)}</span>
             <span class="cut name">{one.title}</span>
             {#if one.best !== null}<span class="small muted nowrap">{t.points(one.best.points)}</span>{/if}
             <span class="badge">{one.flavour}</span>
-            <span class="level" title={t.levelOf(one.level)} aria-hidden="true">{#each [1, 2, 3, 4, 5] as step (step)}<i class:on={step <= one.level}></i>{/each}</span><span class="unseen">{t.levelOf(one.level)}</span>
+            <span class="level" title={t.levelOf(one.level)} aria-hidden="true">
+              {#each [1, 2, 3, 4, 5] as step (step)}<i class:on={step <= one.level}></i>{/each}
+            </span><span class="unseen">{t.levelOf(one.level)}</span>
             <span class="small muted minutes">{t.minutes(one.minutes)}</span>
           </button>
         </li>
@@ -92,48 +130,153 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll about" role="region" tabindex="0" aria-label={t.why}>
       {#if chosen === undefined}<p class="muted">{t.choose}</p>
-      {:else if chosen.problem !== ""}<h2>{chosen.title}</h2><p class="bad">{t.problem}</p><pre>{chosen.problem}</pre>
+      {:else if chosen.problem !== ""}<h2>{chosen.title}</h2>
+        <p class="bad">{t.problem}</p>
+        <pre>{chosen.problem}</pre>
       {:else}
         <h2>{chosen.title}</h2>
-        <p class="small muted">{t.levelOf(chosen.level)}, {t.about(chosen.minutes)}, {t.made(chosen)}, {t.checksOf(chosen.checks)}, {t.hintsOf(chosen.hints)}</p>
+        <p class="small muted">
+          {t.levelOf(chosen.level)}, {t.about(chosen.minutes)}, {t.made(chosen)}, {t.checksOf(chosen.checks)}, {t.hintsOf(chosen.hints)}
+        </p>
         <Markdown text={chosen.why} />
         <p class="small muted">{chosen.writes ? t.workload : t.noWorkload} {t.ownLab}</p>
         <p class="small">{chosen.best === null ? t.notTried : t.best(chosen.best.points, span(chosen.best.seconds * 1000), chosen.attempts)}</p>
         <label class="small">{t.seed} <input class="field" inputmode="numeric" bind:value={seed} data-testid="drill-seed" aria-invalid={seedWrong} /></label>
         <p class="small muted" class:bad={seedWrong}>{seedWrong ? t.seedWrong : t.seedHint}</p>
-        <div class="go"><button class="btn main" disabled={starting || seedWrong || !lab.online} data-testid="drill-start" onclick={() => start(chosen.name)}>{starting ? t.starting : t.start}</button></div>
+        <div class="go">
+          <button class="btn main" disabled={starting || seedWrong || !lab.online} data-testid="drill-start" onclick={() => start(chosen.name)}>
+            {starting ? t.starting : t.start}
+          </button>
+        </div>
       {/if}
     </div>
   </div>
 {/if}
 <div class="teacher small" role="group" aria-label={t.overview.title} title={t.overview.hint}>
   <span class="muted">{t.overview.of(records.length)}</span>
-  <input type="file" accept="application/json,.json" multiple hidden bind:this={picker} data-testid="drills-records" onchange={async () => (records = [...records, ...(await readRecords(picker.files))])} />
+  <input
+    type="file"
+    accept="application/json,.json"
+    multiple
+    hidden
+    bind:this={picker}
+    data-testid="drills-records"
+    onchange={async () => (records = [...records, ...(await readRecords(picker.files))])}
+  />
   <button class="btn quiet" onclick={() => picker.click()}>{t.overview.add}</button>
   {#each ["markdown", "csv", "json"] as const as format (format)}
-    <button class="btn quiet" disabled={!lab.online} data-testid="overview-{format}" onclick={() => void saveOverview(format, records)}>{t.overview.formats[format]}</button>
+    <button class="btn quiet" disabled={!lab.online} data-testid="overview-{format}" onclick={() => void saveOverview(format, records)}>
+      {t.overview.formats[format]}
+    </button>
   {/each}
 </div>
 
 <style>
-  .bar { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s2); padding: 0 var(--s4) var(--s2); flex: none; border-bottom: 1px solid var(--line); }
-  .bar .field { flex: 0 1 180px; }
-  .panes { flex: 1; min-height: 0; display: grid; grid-template-columns: minmax(0, 1fr) clamp(240px, 45%, 380px); }
-  .panes ul { padding: var(--s2); container-type: inline-size; }
-  @container (max-width: 380px) { li .badge, li .minutes { display: none; } }
-  li button { display: flex; align-items: center; gap: var(--s2); width: 100%; height: 32px; padding: 0 var(--s2); border-radius: var(--radius); }
-  li button:hover { background: var(--hover); }
-  li button[aria-current="true"] { background: var(--accent-soft); }
-  .name { flex: 1; }
-  .mark { color: var(--ink-3); } .mark.good { color: var(--good); } .mark.bad { color: var(--bad); }
-  .teacher { display: flex; align-items: center; flex-wrap: wrap; padding: 2px var(--s4); border-top: 1px solid var(--line); flex: none; }
-  .level { display: flex; align-items: end; gap: 2px; flex: none; }
-  .level i { width: 3px; height: 10px; border-radius: 1px; background: var(--track); } .level i.on { background: var(--ink-2); }
-  .minutes { flex: 0 0 44px; text-align: right; }
-  .about { display: grid; align-content: start; gap: var(--s3); padding: var(--s4); border-left: 1px solid var(--line); background: var(--surface); }
-  .about:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); }
+  .bar {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    padding: 0 var(--s4) var(--s2);
+    flex: none;
+    border-bottom: 1px solid var(--line);
+  }
+  .bar .field {
+    flex: 0 1 180px;
+  }
+  .panes {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) clamp(240px, 45%, 380px);
+  }
+  .panes ul {
+    padding: var(--s2);
+    container-type: inline-size;
+  }
+  @container (max-width: 380px) {
+    li .badge,
+    li .minutes {
+      display: none;
+    }
+  }
+  li button {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    width: 100%;
+    height: 32px;
+    padding: 0 var(--s2);
+    border-radius: var(--radius);
+  }
+  li button:hover {
+    background: var(--hover);
+  }
+  li button[aria-current="true"] {
+    background: var(--accent-soft);
+  }
+  .name {
+    flex: 1;
+  }
+  .mark {
+    color: var(--ink-3);
+  }
+  .mark.good {
+    color: var(--good);
+  }
+  .mark.bad {
+    color: var(--bad);
+  }
+  .teacher {
+    display: flex;
+    align-items: center;
+    flex-wrap: wrap;
+    padding: 2px var(--s4);
+    border-top: 1px solid var(--line);
+    flex: none;
+  }
+  .level {
+    display: flex;
+    align-items: end;
+    gap: 2px;
+    flex: none;
+  }
+  .level i {
+    width: 3px;
+    height: 10px;
+    border-radius: 1px;
+    background: var(--track);
+  }
+  .level i.on {
+    background: var(--ink-2);
+  }
+  .minutes {
+    flex: 0 0 44px;
+    text-align: right;
+  }
+  .about {
+    display: grid;
+    align-content: start;
+    gap: var(--s3);
+    padding: var(--s4);
+    border-left: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .about:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
   /* in sight, however long the text is */
-  .go { position: sticky; bottom: calc(-1 * var(--s4)); margin-bottom: calc(-1 * var(--s4)); padding: var(--s2) 0 var(--s4); background: var(--surface); }
-  pre { white-space: pre-wrap; }
-  h2 { font-size: var(--t-title); }
+  .go {
+    position: sticky;
+    bottom: calc(-1 * var(--s4));
+    margin-bottom: calc(-1 * var(--s4));
+    padding: var(--s2) 0 var(--s4);
+    background: var(--surface);
+  }
+  pre {
+    white-space: pre-wrap;
+  }
+  h2 {
+    font-size: var(--t-title);
+  }
 </style>

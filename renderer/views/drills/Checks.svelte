@@ -22,8 +22,20 @@
 </ul>
 
 <style>
-  ul { display: grid; gap: var(--s3); }
-  li { display: grid; grid-template-columns: 24px minmax(0, 1fr); overflow-wrap: anywhere; }
-  li :global(svg) { margin-top: 2px; color: var(--ink-3); }
-  li.passed :global(svg) { color: var(--good); }
+  ul {
+    display: grid;
+    gap: var(--s3);
+  }
+  li {
+    display: grid;
+    grid-template-columns: 24px minmax(0, 1fr);
+    overflow-wrap: anywhere;
+  }
+  li :global(svg) {
+    margin-top: 2px;
+    color: var(--ink-3);
+  }
+  li.passed :global(svg) {
+    color: var(--good);
+  }
 </style>

@@ -41,31 +41,54 @@
       <h2>{drill.title}</h2>
       <span class="grow"></span>
       {#if side !== "hidden"}
-        <button class="btn quiet icon" aria-label={side === "left" ? t.toRight : t.toLeft} title={side === "left" ? t.toRight : t.toLeft} onclick={() => preferences.set("drillSide", side === "left" ? "right" : "left")}><Icon name="panes" size={14} /></button>
-        <button class="btn quiet icon" aria-label={t.hide} title={t.hide} onclick={() => preferences.set("drillSide", "hidden")}><Icon name="close" size={14} /></button>
+        <button
+          class="btn quiet icon"
+          aria-label={side === "left" ? t.toRight : t.toLeft}
+          title={side === "left" ? t.toRight : t.toLeft}
+          onclick={() => preferences.set("drillSide", side === "left" ? "right" : "left")}
+        >
+          <Icon name="panes" size={14} />
+        </button>
+        <button class="btn quiet icon" aria-label={t.hide} title={t.hide} onclick={() => preferences.set("drillSide", "hidden")}>
+          <Icon name="close" size={14} />
+        </button>
       {/if}
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll body" role="region" tabindex="0" aria-label={t.task}>
-      <p class="small muted">{#if inExam}{drillsText.exam.left(span(drills.examLeftMs(screen.now)))}{:else}{t.time(span((drill.report?.endedAt ?? screen.now) - drill.startedAt), drill.minutes)}, {t.seed(drill.seed)}{/if}</p>
+      <p class="small muted">
+        {#if inExam}{drillsText.exam.left(span(drills.examLeftMs(screen.now)))}{:else}{t.time(
+            span((drill.report?.endedAt ?? screen.now) - drill.startedAt),
+            drill.minutes,
+          )}, {t.seed(drill.seed)}{/if}
+      </p>
       <Markdown text={drill.task} />
       {#if inExam}
         <h3>{drillsText.exam.marked}</h3>
-        <ul class="hints small">{#each drill.checks as check (check.id)}<li>{check.name}</li>{/each}</ul>
+        <ul class="hints small">
+          {#each drill.checks as check (check.id)}<li>{check.name}</li>{/each}
+        </ul>
       {:else}
-      <h3>{t.checks} <span class="faint small">{t.green(green, all)}</span></h3>
-      <Checks checks={drill.checks} from={drill.startedAt} />
-      <span class="unseen" role="status">{t.green(green, all)}</span>
+        <h3>{t.checks} <span class="faint small">{t.green(green, all)}</span></h3>
+        <Checks checks={drill.checks} from={drill.startedAt} />
+        <span class="unseen" role="status">{t.green(green, all)}</span>
       {/if}
       {#if drill.phase === "open" && green === all}<p class="good small">{t.allGreen}</p>{/if}
       {#if drill.hints.length > 0}
         <h3>{t.hints}</h3>
-        <ol class="hints" data-testid="drill-hints" bind:this={hints}>{#each drill.hints as hint, at (at)}<li><Markdown text={hint} /></li>{/each}</ol>
+        <ol class="hints" data-testid="drill-hints" bind:this={hints}>
+          {#each drill.hints as hint, at (at)}<li><Markdown text={hint} /></li>{/each}
+        </ol>
       {/if}
       <!-- the view of drills has them large, above the cluster -->
       {#if preferences.get("view") !== "drills"}<p class="small muted">
-        {f.brief(drill.figures.commands, drill.figures.dangers)}{#if drill.writes}; {count(drill.figures.acknowledged)} {f.writes(drill.figures.acknowledged)}; {drill.figures.downSince === null ? (drill.figures.longestMs > 0 ? f.briefWas(span(drill.figures.longestMs)) : f.served) : f.briefDown(span(screen.now - drill.figures.downSince))}{/if}
-      </p>{/if}
+          {f.brief(drill.figures.commands, drill.figures.dangers)}{#if drill.writes}; {count(drill.figures.acknowledged)}
+            {f.writes(drill.figures.acknowledged)}; {drill.figures.downSince === null
+              ? drill.figures.longestMs > 0
+                ? f.briefWas(span(drill.figures.longestMs))
+                : f.served
+              : f.briefDown(span(screen.now - drill.figures.downSince))}{/if}
+        </p>{/if}
     </div>
     <footer>
       {#if drills.leaving}<LeaveAsk />
@@ -80,7 +103,8 @@
       {:else}
         {#if asking}<p class="small">{t.finishAnyway(all - green)}</p>{/if}
         <button class="btn" disabled={!lab.online || drill.hintsLeft === 0} data-testid="drill-hint" onclick={() => act(t.hints, "drill.hint", {})}>
-          {#if drill.hintsLeft === 0}{t.noHints}{:else}{t.hint(drill.hints.length + 1, drill.hints.length + drill.hintsLeft)} <span class="muted">{t.costs(drill.hintCosts)}</span>{/if}
+          {#if drill.hintsLeft === 0}{t.noHints}{:else}{t.hint(drill.hints.length + 1, drill.hints.length + drill.hintsLeft)}
+            <span class="muted">{t.costs(drill.hintCosts)}</span>{/if}
         </button>
         <button class="btn quiet" disabled={!lab.online} onclick={() => act(t.look, "drill.check", {})}>{t.look}</button>
         <button class="btn quiet" onclick={() => (drills.leaving = true)}>{t.giveUp}</button>
@@ -91,12 +115,48 @@
 {/if}
 
 <style>
-  .pane { height: 100%; display: flex; flex-direction: column; min-height: 0; background: var(--surface); }
-  .pane-head { height: auto; min-height: 36px; padding: var(--s2) var(--s1) var(--s1) var(--s4); align-items: start; }
-  .pane-head .btn { margin-top: -4px; }
-  .body { flex: 1; display: grid; align-content: start; gap: var(--s3); padding: 0 var(--s4) var(--s4); }
-  .body:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); }
-  .hints { list-style: decimal; padding-left: var(--s5); display: grid; gap: var(--s2); }
-  footer { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s2); padding: var(--s3) var(--s4); border-top: 1px solid var(--line); flex: none; }
-  footer p { flex: 1 1 100%; }
+  .pane {
+    height: 100%;
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    background: var(--surface);
+  }
+  .pane-head {
+    height: auto;
+    min-height: 36px;
+    padding: var(--s2) var(--s1) var(--s1) var(--s4);
+    align-items: start;
+  }
+  .pane-head .btn {
+    margin-top: -4px;
+  }
+  .body {
+    flex: 1;
+    display: grid;
+    align-content: start;
+    gap: var(--s3);
+    padding: 0 var(--s4) var(--s4);
+  }
+  .body:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .hints {
+    list-style: decimal;
+    padding-left: var(--s5);
+    display: grid;
+    gap: var(--s2);
+  }
+  footer {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s3) var(--s4);
+    border-top: 1px solid var(--line);
+    flex: none;
+  }
+  footer p {
+    flex: 1 1 100%;
+  }
 </style>

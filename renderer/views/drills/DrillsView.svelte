@@ -28,7 +28,10 @@
 
 <section class="view" aria-label={t.title} data-testid="drills">
   {#if drill === null || drill === undefined || drill.phase !== "open"}
-    <div class="pane-head"><h1>{t.title}</h1>{#if drills.loaded}<span class="count">{t.passedOf(drills.all.filter((one) => one.best?.passed).length, drills.all.length)}</span>{/if}</div>
+    <div class="pane-head">
+      <h1>{t.title}</h1>
+      {#if drills.loaded}<span class="count">{t.passedOf(drills.all.filter((one) => one.best?.passed).length, drills.all.length)}</span>{/if}
+    </div>
   {/if}
   {#if drills.absent}<Empty title={t.none} hint={t.noneHint} />
   {:else if lab.state === null}<Empty title={lab.sentence.first} hint={lab.sentence.rest} />
@@ -38,12 +41,18 @@
   {:else if drill.phase === "set-up" || drill.phase === "failed"}<SetupPage {drill} />
   {:else if drill.report !== null}<Debrief {drill} report={drill.report} />
   {:else if !drills.shown}
-    <Empty title={t.pane.elsewhere} hint={t.pane.elsewhereHint(drill.title)}><button class="btn main" disabled={!lab.online} onclick={() => void drills.enter(drill.id)}>{t.pane.show}</button></Empty>
+    <Empty title={t.pane.elsewhere} hint={t.pane.elsewhereHint(drill.title)}>
+      <button class="btn main" disabled={!lab.online} onclick={() => void drills.enter(drill.id)}>{t.pane.show}</button>
+    </Empty>
   {:else}
     <div class="figures" role="group" aria-label={f.label} data-testid="drill-figures">
       {#if drill.writes}
         <div><b>{count(drill.figures.acknowledged)}</b><span class="small muted">{f.writes(drill.figures.acknowledged)}</span></div>
-        <div><b class:bad={drill.figures.downSince !== null}>{span(drill.figures.downSince === null ? drill.figures.longestMs : screen.now - drill.figures.downSince)}</b><span class="small muted">{drill.figures.downSince !== null ? f.down : drill.figures.longestMs > 0 ? f.downLongest : f.served}</span></div>
+        <div>
+          <b class:bad={drill.figures.downSince !== null}>
+            {span(drill.figures.downSince === null ? drill.figures.longestMs : screen.now - drill.figures.downSince)}
+          </b><span class="small muted">{drill.figures.downSince !== null ? f.down : drill.figures.longestMs > 0 ? f.downLongest : f.served}</span>
+        </div>
       {/if}
       <div><b>{drill.figures.commands}</b><span class="small muted">{f.commands(drill.figures.dangers)}</span></div>
       {#if drills.exam === null}<div><b>{drill.hints.length}</b><span class="small muted">{f.hints(drill.hints.length)}</span></div>
@@ -57,11 +66,37 @@
 </section>
 
 <style>
-  .figures { display: grid; grid-auto-flow: column; grid-auto-columns: minmax(0, 1fr); border-bottom: 1px solid var(--line); flex: none; }
-  .figures div { padding: var(--s2) var(--s4); border-right: 1px solid var(--line); }
-  .figures div:last-child { border-right: 0; }
-  .figures b { display: block; font-size: var(--t-figure); line-height: 28px; }
-  .both { flex: 1; min-height: 0; display: flex; }
-  .own { flex: 0 0 280px; border-right: 1px solid var(--line); }
-  .cluster { flex: 1; min-width: 0; min-height: 0; }
+  .figures {
+    display: grid;
+    grid-auto-flow: column;
+    grid-auto-columns: minmax(0, 1fr);
+    border-bottom: 1px solid var(--line);
+    flex: none;
+  }
+  .figures div {
+    padding: var(--s2) var(--s4);
+    border-right: 1px solid var(--line);
+  }
+  .figures div:last-child {
+    border-right: 0;
+  }
+  .figures b {
+    display: block;
+    font-size: var(--t-figure);
+    line-height: 28px;
+  }
+  .both {
+    flex: 1;
+    min-height: 0;
+    display: flex;
+  }
+  .own {
+    flex: 0 0 280px;
+    border-right: 1px solid var(--line);
+  }
+  .cluster {
+    flex: 1;
+    min-width: 0;
+    min-height: 0;
+  }
 </style>

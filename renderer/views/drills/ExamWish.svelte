@@ -38,6 +38,16 @@
 </Dialog>
 
 <style>
-  .wish { display: grid; grid-template-columns: auto 1fr; align-items: center; justify-items: start; gap: var(--s2) var(--s4); }
-  .go { display: flex; align-items: center; gap: var(--s2); }
+  .wish {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    align-items: center;
+    justify-items: start;
+    gap: var(--s2) var(--s4);
+  }
+  .go {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+  }
 </style>

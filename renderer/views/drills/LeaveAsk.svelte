@@ -23,10 +23,19 @@
 <div class="ask" role="group" aria-label={t.leave} data-testid="drill-leave-ask">
   <p class="small" role="status">{busy ? t.leaving : over ? t.leaveAsk : t.giveUpAsk}</p>
   <button class="btn quiet" disabled={busy} onclick={() => (drills.leaving = false)}>{over ? t.stayOver : t.stay}</button>
-  <button class="btn" class:danger={!over} class:main={over} disabled={busy || !lab.online} data-testid="drill-leave-go" onclick={go}>{over ? t.leaveGo : t.giveUpGo}</button>
+  <button class="btn" class:danger={!over} class:main={over} disabled={busy || !lab.online} data-testid="drill-leave-go" onclick={go}>
+    {over ? t.leaveGo : t.giveUpGo}
+  </button>
 </div>
 
 <style>
-  .ask { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s2); }
-  p { flex: 1 1 100%; }
+  .ask {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+  }
+  p {
+    flex: 1 1 100%;
+  }
 </style>

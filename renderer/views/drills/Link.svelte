@@ -19,5 +19,10 @@
 {#if inApp}<button aria-label={t.copyLink(url)} onclick={copy}>{text}</button>{:else}<a href={url} target="_blank" rel="noopener noreferrer">{text}</a>{/if}
 
 <style>
-  a, button { color: var(--accent); text-decoration: underline; overflow-wrap: anywhere; }
+  a,
+  button {
+    color: var(--accent);
+    text-decoration: underline;
+    overflow-wrap: anywhere;
+  }
 </style>

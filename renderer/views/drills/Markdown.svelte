@@ -11,17 +11,36 @@
 </script>
 
 {#snippet inline(tokens: readonly Token[] = [])}
-  {#each tokens as token, at (at)}{#if token.type === "codespan"}<code>{#each of<Tokens.Codespan>(token).text.split(AT_SLASHES) as piece, n (n)}{#if n > 0}<wbr />{/if}{piece}{/each}</code>{:else if token.type === "strong"}<strong>{@render inline(token.tokens)}</strong>{:else if token.type === "em"}<em>{@render inline(token.tokens)}</em>{:else if token.type === "link" && of<Tokens.Link>(token).href.startsWith("https://")}<Link url={of<Tokens.Link>(token).href} text={of<Tokens.Link>(token).text} />{:else if token.type === "text" || token.type === "escape"}{of<Tokens.Text>(token).text}{:else}{token.raw}{/if}{/each}
+  {#each tokens as token, at (at)}{#if token.type === "codespan"}<code>
+        {#each of<Tokens.Codespan>(token).text.split(AT_SLASHES) as piece, n (n)}{#if n > 0}<wbr />{/if}{piece}{/each}
+      </code>{:else if token.type === "strong"}<strong>{@render inline(token.tokens)}</strong>{:else if token.type === "em"}<em>
+        {@render inline(token.tokens)}
+      </em>{:else if token.type === "link" && of<Tokens.Link>(token).href.startsWith("https://")}<Link
+        url={of<Tokens.Link>(token).href}
+        text={of<Tokens.Link>(token).text}
+      />{:else if token.type === "text" || token.type === "escape"}{of<Tokens.Text>(token).text}{:else}{token.raw}{/if}{/each}
 {/snippet}
 {#snippet table({ header, rows }: Tokens.Table)}
   <table>
-    <thead><tr>{#each header as cell, index (index)}<th scope="col">{@render inline(cell.tokens)}</th>{/each}</tr></thead>
-    <tbody>{#each rows as row, index (index)}<tr>{#each row as cell, column (column)}<td>{@render inline(cell.tokens)}</td>{/each}</tr>{/each}</tbody>
+    <thead>
+      <tr>
+        {#each header as cell, index (index)}<th scope="col">{@render inline(cell.tokens)}</th>{/each}
+      </tr>
+    </thead>
+    <tbody>
+      {#each rows as row, index (index)}<tr>
+          {#each row as cell, column (column)}<td>{@render inline(cell.tokens)}</td>{/each}
+        </tr>{/each}
+    </tbody>
   </table>
 {/snippet}
 {#snippet list({ ordered, start, items }: Tokens.List)}
-  {#if ordered}<ol start={Number(start)}>{#each items as item, index (index)}<li>{@render all(item.tokens)}</li>{/each}</ol>
-  {:else}<ul>{#each items as item, index (index)}<li>{@render all(item.tokens)}</li>{/each}</ul>{/if}
+  {#if ordered}<ol start={Number(start)}>
+      {#each items as item, index (index)}<li>{@render all(item.tokens)}</li>{/each}
+    </ol>
+  {:else}<ul>
+      {#each items as item, index (index)}<li>{@render all(item.tokens)}</li>{/each}
+    </ul>{/if}
 {/snippet}
 {#snippet all(tokens: readonly Token[])}
   {#each tokens as token, at (at)}
@@ -37,14 +56,52 @@
 <div class="text">{@render all(lexer(text))}</div>
 
 <style>
-  .text { display: grid; gap: var(--s2); overflow-wrap: anywhere; min-width: 0; }
-  ol, ul { display: grid; gap: var(--s1); padding-left: var(--s5); }
-  ol { list-style: decimal; } ul { list-style: disc; }
-  table { border-collapse: collapse; }
-  th, td { text-align: left; vertical-align: top; padding: var(--s1) var(--s3) var(--s1) 0; border-bottom: 1px solid var(--line); }
+  .text {
+    display: grid;
+    gap: var(--s2);
+    overflow-wrap: anywhere;
+    min-width: 0;
+  }
+  ol,
+  ul {
+    display: grid;
+    gap: var(--s1);
+    padding-left: var(--s5);
+  }
+  ol {
+    list-style: decimal;
+  }
+  ul {
+    list-style: disc;
+  }
+  table {
+    border-collapse: collapse;
+  }
+  th,
+  td {
+    text-align: left;
+    vertical-align: top;
+    padding: var(--s1) var(--s3) var(--s1) 0;
+    border-bottom: 1px solid var(--line);
+  }
   /* a column is as wide as its longest word */
-  table { overflow-wrap: break-word; }
-  th { font-weight: 500; color: var(--ink-2); }
-  pre { background: var(--sunken); border: 1px solid var(--line); border-radius: var(--radius-s); padding: var(--s2); white-space: pre-wrap; }
-  code { background: var(--hover); border-radius: 3px; padding: 1px 3px; }
+  table {
+    overflow-wrap: break-word;
+  }
+  th {
+    font-weight: 500;
+    color: var(--ink-2);
+  }
+  pre {
+    background: var(--sunken);
+    border: 1px solid var(--line);
+    border-radius: var(--radius-s);
+    padding: var(--s2);
+    white-space: pre-wrap;
+  }
+  code {
+    background: var(--hover);
+    border-radius: 3px;
+    padding: 1px 3px;
+  }
 </style>

@@ -39,17 +39,53 @@
       {/each}
     </ol>
     <p class="small muted">{t.seed(drill.seed)}. {t.elapsed(span(screen.now - from))}</p>
-    <div><button class="btn" disabled={busy || !lab.online} data-testid="drill-cancel" onclick={() => go(t.cancel, () => drills.leave())}>{busy ? t.cancelling : t.cancel}</button></div>
+    <div>
+      <button class="btn" disabled={busy || !lab.online} data-testid="drill-cancel" onclick={() => go(t.cancel, () => drills.leave())}>
+        {busy ? t.cancelling : t.cancel}
+      </button>
+    </div>
   {/if}
 </div>
 
 <style>
-  .page { margin: auto; padding: var(--s6); max-width: 560px; display: grid; gap: var(--s3); }
-  h2 { font-size: var(--t-title); }
-  ol { display: grid; gap: var(--s2); }
-  li { display: flex; gap: var(--s2); color: var(--ink-2); }
-  li :global(svg) { margin-top: 2px; color: var(--good); }
-  li.now { color: var(--ink); } li.now :global(svg) { color: var(--accent); }
-  pre { white-space: pre-wrap; overflow-wrap: anywhere; background: var(--sunken); padding: var(--s3); border-radius: var(--radius-s); }
-  .buttons { display: flex; gap: var(--s2); }
+  .page {
+    margin: auto;
+    padding: var(--s6);
+    max-width: 560px;
+    display: grid;
+    gap: var(--s3);
+  }
+  h2 {
+    font-size: var(--t-title);
+  }
+  ol {
+    display: grid;
+    gap: var(--s2);
+  }
+  li {
+    display: flex;
+    gap: var(--s2);
+    color: var(--ink-2);
+  }
+  li :global(svg) {
+    margin-top: 2px;
+    color: var(--good);
+  }
+  li.now {
+    color: var(--ink);
+  }
+  li.now :global(svg) {
+    color: var(--accent);
+  }
+  pre {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+    background: var(--sunken);
+    padding: var(--s3);
+    border-radius: var(--radius-s);
+  }
+  .buttons {
+    display: flex;
+    gap: var(--s2);
+  }
 </style>

@@ -29,13 +29,67 @@
 </figure>
 
 <style>
-  figure { display: grid; gap: var(--s1); }
-  .track { position: relative; height: 28px; border-bottom: 2px solid var(--track); }
-  .track i { position: absolute; bottom: -2px; width: 3px; height: 12px; margin-left: -1px; background: currentColor; border-radius: 1px; }
-  .track .check { height: 24px; } .track .danger, .track .hint { height: 18px; }
-  .track .outage { height: 8px; margin: 0; border-radius: 0; }
-  figcaption { display: flex; justify-content: space-between; gap: var(--s3); }
-  figcaption i { display: inline-block; width: 3px; height: 9px; background: currentColor; } figcaption .outage { width: 9px; height: 5px; }
-  .command { color: var(--ink-3); } .check { color: var(--good); } .danger, .outage { color: var(--bad); } .hint { color: var(--accent); }
-  @media (forced-colors: active) { i { forced-color-adjust: none; } }
+  figure {
+    display: grid;
+    gap: var(--s1);
+  }
+  .track {
+    position: relative;
+    height: 28px;
+    border-bottom: 2px solid var(--track);
+  }
+  .track i {
+    position: absolute;
+    bottom: -2px;
+    width: 3px;
+    height: 12px;
+    margin-left: -1px;
+    background: currentColor;
+    border-radius: 1px;
+  }
+  .track .check {
+    height: 24px;
+  }
+  .track .danger,
+  .track .hint {
+    height: 18px;
+  }
+  .track .outage {
+    height: 8px;
+    margin: 0;
+    border-radius: 0;
+  }
+  figcaption {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--s3);
+  }
+  figcaption i {
+    display: inline-block;
+    width: 3px;
+    height: 9px;
+    background: currentColor;
+  }
+  figcaption .outage {
+    width: 9px;
+    height: 5px;
+  }
+  .command {
+    color: var(--ink-3);
+  }
+  .check {
+    color: var(--good);
+  }
+  .danger,
+  .outage {
+    color: var(--bad);
+  }
+  .hint {
+    color: var(--accent);
+  }
+  @media (forced-colors: active) {
+    i {
+      forced-color-adjust: none;
+    }
+  }
 </style>

@@ -24,7 +24,9 @@
 
 <div class="table">
   <div class="head micro faint" aria-hidden="true">
-    <span class="key">{t.columns.key}</span><span class="n">{t.columns.size}</span><span class="n version">{t.columns.version}</span><span class="n revision">{t.columns.revision}</span><span class="lease">{t.columns.lease}</span>
+    <span class="key">{t.columns.key}</span><span class="n">{t.columns.size}</span><span class="n version">{t.columns.version}</span><span class="n revision">
+      {t.columns.revision}
+    </span><span class="lease">{t.columns.lease}</span>
   </div>
   {#if keys.status === "failed" && keys.needsUser}
     <div class="failed" role="alert">
@@ -32,7 +34,10 @@
       <button class="btn" data-testid="give-user" onclick={() => userAction().run()}>{t.giveUser}</button>
     </div>
   {:else if keys.status === "failed" && !keys.unrecorded}
-    <div class="failed" role="alert"><span class="bad small"><b class="strong">{t.failed}</b> {keys.failure}</span> <span class="muted small">{t.failedHint}</span> <button class="btn" onclick={() => void keys.reload()}>{t.again}</button></div>
+    <div class="failed" role="alert">
+      <span class="bad small"><b class="strong">{t.failed}</b> {keys.failure}</span> <span class="muted small">{t.failedHint}</span>
+      <button class="btn" onclick={() => void keys.reload()}>{t.again}</button>
+    </div>
   {/if}
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
@@ -45,9 +50,21 @@
   {:else if keys.shown.length === 0 && keys.status === "ready"}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
   {:else}
-    <VirtualList items={keys.shown} keyOf={(row) => row.key} label={t.table} {selected} testid="key-list" onchoose={(row) => (screen.selection = { kind: "key", key: row.key })} onnearend={() => void keys.loadMore()}>
+    <VirtualList
+      items={keys.shown}
+      keyOf={(row) => row.key}
+      label={t.table}
+      {selected}
+      testid="key-list"
+      onchoose={(row) => (screen.selection = { kind: "key", key: row.key })}
+      onnearend={() => void keys.loadMore()}
+    >
       {#snippet row(item)}
-        <span class="key mono" title={item.name}>{#if common !== "" && item.name.startsWith(common)}<span class="common cut">{common}</span><span class="cut">{item.name.slice(common.length)}</span>{:else}<span class="cut">{item.name}</span>{/if}</span>
+        <span class="key mono" title={item.name}>
+          {#if common !== "" && item.name.startsWith(common)}<span class="common cut">{common}</span><span class="cut">
+              {item.name.slice(common.length)}
+            </span>{:else}<span class="cut">{item.name}</span>{/if}
+        </span>
         <span class="n muted">{item.valueBytes < 0 ? t.sizeUnread : size(item.valueBytes)}</span>
         <span class="n version muted">{count(item.version)}</span>
         <span class="n revision muted">{count(item.modRevision)}</span>
@@ -59,16 +76,75 @@
 </div>
 
 <style>
-  .table { display: flex; flex-direction: column; min-height: 0; min-width: 0; container-type: inline-size; }
-  .head { display: flex; align-items: center; height: 26px; padding: 0 0 0 2px; overflow: hidden; scrollbar-width: thin; scrollbar-gutter: stable; border-bottom: 1px solid var(--line); flex: none; }
-  .key { flex: 1; display: flex; padding-left: 14px; min-width: 80px; }
-  .key > span { flex: 0 1 auto; }
-  .key > .common { flex-shrink: 1000; color: var(--ink-2); }
-  .n { flex: 0 0 72px; text-align: right; font-size: var(--t-small); }
-  .head .n { font-size: inherit; }
-  .lease { flex: 0 0 56px; text-align: right; padding-right: var(--s3); }
-  .failed { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s2); padding: var(--s2) var(--s4); background: var(--bad-soft); }
+  .table {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+    container-type: inline-size;
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    height: 26px;
+    padding: 0 0 0 2px;
+    overflow: hidden;
+    scrollbar-width: thin;
+    scrollbar-gutter: stable;
+    border-bottom: 1px solid var(--line);
+    flex: none;
+  }
+  .key {
+    flex: 1;
+    display: flex;
+    padding-left: 14px;
+    min-width: 80px;
+  }
+  .key > span {
+    flex: 0 1 auto;
+  }
+  .key > .common {
+    flex-shrink: 1000;
+    color: var(--ink-2);
+  }
+  .n {
+    flex: 0 0 72px;
+    text-align: right;
+    font-size: var(--t-small);
+  }
+  .head .n {
+    font-size: inherit;
+  }
+  .lease {
+    flex: 0 0 56px;
+    text-align: right;
+    padding-right: var(--s3);
+  }
+  .failed {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s2) var(--s4);
+    background: var(--bad-soft);
+  }
   /* narrow: the inspector has these too */
-  @container (max-width: 480px) { .version, .lease { display: none; } .n { flex-basis: 60px; } .revision { flex-basis: 72px; padding-right: var(--s3); } }
-  .more { padding: var(--s1) var(--s4); border-top: 1px solid var(--line); flex: none; }
+  @container (max-width: 480px) {
+    .version,
+    .lease {
+      display: none;
+    }
+    .n {
+      flex-basis: 60px;
+    }
+    .revision {
+      flex-basis: 72px;
+      padding-right: var(--s3);
+    }
+  }
+  .more {
+    padding: var(--s1) var(--s4);
+    border-top: 1px solid var(--line);
+    flex: none;
+  }
 </style>

@@ -60,7 +60,20 @@
 </section>
 
 <style>
-  .note { padding: var(--s2) var(--s4); border-top: 1px solid var(--line); flex: none; }
-  .field { width: 220px; flex: 0 1 220px; }
-  .panes { flex: 1; min-height: 0; display: grid; grid-template-columns: minmax(140px, 216px) minmax(0, 1fr); border-top: 1px solid var(--line); }
+  .note {
+    padding: var(--s2) var(--s4);
+    border-top: 1px solid var(--line);
+    flex: none;
+  }
+  .field {
+    width: 220px;
+    flex: 0 1 220px;
+  }
+  .panes {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template-columns: minmax(140px, 216px) minmax(0, 1fr);
+    border-top: 1px solid var(--line);
+  }
 </style>

@@ -31,10 +31,18 @@
     const at = rows.findIndex((row) => row.path === focused);
     const open = tree.open.has(focused) && focused !== "";
     switch (event.key) {
-      case "ArrowDown": move(rows[Math.min(rows.length - 1, at + 1)]?.path); break;
-      case "ArrowUp": move(rows[Math.max(0, at - 1)]?.path); break;
-      case "Home": move(""); break;
-      case "End": move(rows.at(-1)?.path); break;
+      case "ArrowDown":
+        move(rows[Math.min(rows.length - 1, at + 1)]?.path);
+        break;
+      case "ArrowUp":
+        move(rows[Math.max(0, at - 1)]?.path);
+        break;
+      case "Home":
+        move("");
+        break;
+      case "End":
+        move(rows.at(-1)?.path);
+        break;
       case "ArrowRight":
         if (focused !== "" && !open) tree.toggle(focused);
         else move(rows[at + 1]?.path);
@@ -44,8 +52,11 @@
         else move(rows.slice(0, at).findLast((row) => focused.startsWith(row.path))?.path);
         break;
       case "Enter":
-      case " ": choose(focused); break;
-      default: return;
+      case " ":
+        choose(focused);
+        break;
+      default:
+        return;
     }
     event.preventDefault();
   }
@@ -75,7 +86,10 @@
           onclick={(event) => {
             event.stopPropagation();
             tree.toggle(row.path);
-          }}><Icon name={open ? "down" : "right"} size={12} /></button>
+          }}
+        >
+          <Icon name={open ? "down" : "right"} size={12} />
+        </button>
       {/if}
       <span class="cut" class:mono={row.path !== ""}>{row.label}</span>
     </div>
@@ -84,11 +98,40 @@
 </div>
 
 <style>
-  .tree { border-right: 1px solid var(--line); padding: var(--s1) 0; overflow-x: hidden; }
-  .row { display: flex; align-items: center; gap: 2px; height: 26px; padding-right: var(--s2); font-size: var(--t-small); border-left: 2px solid transparent; }
-  .row:hover { background: var(--hover); }
-  .row[aria-selected="true"] { background: var(--accent-soft); border-left-color: var(--accent); }
-  .row:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
-  .twist { width: 16px; height: 20px; display: grid; place-items: center; color: var(--ink-3); flex: none; }
-  .more { padding-left: var(--s8); }
+  .tree {
+    border-right: 1px solid var(--line);
+    padding: var(--s1) 0;
+    overflow-x: hidden;
+  }
+  .row {
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    height: 26px;
+    padding-right: var(--s2);
+    font-size: var(--t-small);
+    border-left: 2px solid transparent;
+  }
+  .row:hover {
+    background: var(--hover);
+  }
+  .row[aria-selected="true"] {
+    background: var(--accent-soft);
+    border-left-color: var(--accent);
+  }
+  .row:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
+  .twist {
+    width: 16px;
+    height: 20px;
+    display: grid;
+    place-items: center;
+    color: var(--ink-3);
+    flex: none;
+  }
+  .more {
+    padding-left: var(--s8);
+  }
 </style>

@@ -14,7 +14,9 @@
   let held = $state.raw<readonly HeldCertificate[]>();
   let failure = $state("");
   const host = $derived(chosen || (lab.members[0]?.host ?? ""));
-  const groups = $derived([...new Set(held?.map(({ authority }) => authority))].map((authority) => ({ authority, all: held!.filter((one) => one.authority === authority) })));
+  const groups = $derived(
+    [...new Set(held?.map(({ authority }) => authority))].map((authority) => ({ authority, all: held!.filter((one) => one.authority === authority) })),
+  );
 
   // files change by what is typed, which nobody tells of
   $effect(() => {
@@ -31,10 +33,14 @@
 
 {#snippet end({ endsAt }: HeldCertificate)}
   {@const days = endsAt === null ? -1 : (endsAt - screen.now) / DAY_MS}
-  <span class="nowrap" class:bad={days < 0} class:warn={days >= 0 && days < SOON_DAYS}>{endsAt === null ? t.unreadable : t.ends(new Date(endsAt).toISOString().slice(0, 10), days)}</span>
+  <span class="nowrap" class:bad={days < 0} class:warn={days >= 0 && days < SOON_DAYS}>
+    {endsAt === null ? t.unreadable : t.ends(new Date(endsAt).toISOString().slice(0, 10), days)}
+  </span>
 {/snippet}
 
-<div class="bar"><Segments label={t.host} choices={lab.members.map((one) => [one.host, one.host] as const)} value={host} onchange={(one) => (chosen = one)} /></div>
+<div class="bar">
+  <Segments label={t.host} choices={lab.members.map((one) => [one.host, one.host] as const)} value={host} onchange={(one) => (chosen = one)} />
+</div>
 {#if failure !== ""}<Empty title={t.failed} hint={failure} />
 {:else if held?.length === 0}<Empty title={t.none(host)} />
 {:else}
@@ -42,7 +48,10 @@
   <div class="scroll all" role="region" tabindex="0" aria-label={t.title} data-testid="certificates">
     {#each groups as { authority, all } (authority)}
       {@const head = all.find(({ use }) => use === "authority")}
-      <h3>{#if head === undefined}{t.others}{:else}{t.signedBy(head.subject)} <span class="mono small muted">{head.path}</span> <span class="small muted">{@render end(head)}</span>{/if}</h3>
+      <h3>
+        {#if head === undefined}{t.others}{:else}{t.signedBy(head.subject)} <span class="mono small muted">{head.path}</span>
+          <span class="small muted">{@render end(head)}</span>{/if}
+      </h3>
       <ul>
         {#each all.filter((one) => one !== head) as one (one.path)}
           <li class="small">
@@ -58,10 +67,41 @@
 {/if}
 
 <style>
-  .bar { display: flex; padding: var(--s2) var(--s4) 0; flex: none; }
-  .all { flex: 1; padding: 0 var(--s4) var(--s4); }
-  .all:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
-  h3 { padding: var(--s3) 0 var(--s1); } h3 span { font-weight: 400; margin-left: var(--s1); }
-  li { display: grid; grid-template-columns: 230px minmax(0, 360px) minmax(0, 1fr) max-content; align-items: center; gap: 0 var(--s3); min-height: 26px; padding-left: var(--s3); border-left: 1.5px solid var(--line-strong); }
-  @container (max-width: 1040px) { li { grid-template-columns: 210px minmax(0, 1fr) max-content; } li > .muted { display: none; } }
+  .bar {
+    display: flex;
+    padding: var(--s2) var(--s4) 0;
+    flex: none;
+  }
+  .all {
+    flex: 1;
+    padding: 0 var(--s4) var(--s4);
+  }
+  .all:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
+  h3 {
+    padding: var(--s3) 0 var(--s1);
+  }
+  h3 span {
+    font-weight: 400;
+    margin-left: var(--s1);
+  }
+  li {
+    display: grid;
+    grid-template-columns: 230px minmax(0, 360px) minmax(0, 1fr) max-content;
+    align-items: center;
+    gap: 0 var(--s3);
+    min-height: 26px;
+    padding-left: var(--s3);
+    border-left: 1.5px solid var(--line-strong);
+  }
+  @container (max-width: 1040px) {
+    li {
+      grid-template-columns: 210px minmax(0, 1fr) max-content;
+    }
+    li > .muted {
+      display: none;
+    }
+  }
 </style>

@@ -18,15 +18,36 @@
 
 <div class="panes" class:none={kubernetes.commands.length === 0}>
   <div class="list">
-    <button class="btn quiet all" aria-pressed={kubernetes.everybody} title={t.heartbeats} onclick={() => (kubernetes.everybody = !kubernetes.everybody)}>{t.controllersToo}</button>
+    <button class="btn quiet all" aria-pressed={kubernetes.everybody} title={t.heartbeats} onclick={() => (kubernetes.everybody = !kubernetes.everybody)}>
+      {t.controllersToo}
+    </button>
     {#if kubernetes.commands.length === 0}
-      <Empty title={runs ? t.noCommands : t.noCommandsDeaf} hint={runs ? t.commandsHint : t.noCommandsDeafHint} command={runs ? t.kubectlCommand : t.noneCommand} />
+      <Empty
+        title={runs ? t.noCommands : t.noCommandsDeaf}
+        hint={runs ? t.commandsHint : t.noCommandsDeafHint}
+        command={runs ? t.kubectlCommand : t.noneCommand}
+      />
     {:else}
-      <VirtualList items={kubernetes.commands} keyOf={(one) => one.id} label={t.commands} rowHeight={46} selected={kubernetes.commandShown?.id ?? null} anchorTop testid="command-list" onchoose={(one) => (kubernetes.command = one.id === kubernetes.commands[0]?.id ? "" : one.id)}>
+      <VirtualList
+        items={kubernetes.commands}
+        keyOf={(one) => one.id}
+        label={t.commands}
+        rowHeight={46}
+        selected={kubernetes.commandShown?.id ?? null}
+        anchorTop
+        testid="command-list"
+        onchoose={(one) => (kubernetes.command = one.id === kubernetes.commands[0]?.id ? "" : one.id)}
+      >
         {#snippet row(one)}
           <span class="command">
-            <span class="first"><b class="strong cut" title={one.words}>{one.words}</b>{#if one.failed > 0}<span class="badge warn">{t.failures(one.failed)}</span>{/if}<span class="grow"></span><span class="faint mono micro">{clock(one.at)}</span></span>
-            <span class="second small muted" title="{one.user}, {one.host}, {t.requests(one.requests.length)}, {milliseconds(one.ms)}"><span class="cut">{t.what(one.main)}</span><span class="grow"></span><span class="nowrap">{t.revisions(one.revisions)}</span></span>
+            <span class="first">
+              <b class="strong cut" title={one.words}>{one.words}</b>{#if one.failed > 0}<span class="badge warn">{t.failures(one.failed)}</span>{/if}<span
+                class="grow"
+              ></span><span class="faint mono micro">{clock(one.at)}</span>
+            </span>
+            <span class="second small muted" title="{one.user}, {one.host}, {t.requests(one.requests.length)}, {milliseconds(one.ms)}">
+              <span class="cut">{t.what(one.main)}</span><span class="grow"></span><span class="nowrap">{t.revisions(one.revisions)}</span>
+            </span>
           </span>
         {/snippet}
       </VirtualList>
@@ -38,13 +59,57 @@
 </div>
 
 <style>
-  .panes { flex: 1; min-height: 0; display: grid; grid-template: minmax(0, 1fr) / minmax(236px, 1fr) minmax(0, 3fr); border-top: 1px solid var(--line); }
-  @container (max-width: 720px) { .panes { grid-template: minmax(84px, 1fr) minmax(0, 4fr) / minmax(0, 1fr); } }
-  .panes.none { grid-template: minmax(0, 1fr) / minmax(0, 1fr); }
-  .list { display: flex; flex-direction: column; min-height: 0; min-width: 0; border-right: 1px solid var(--line); }
-  .all { margin: var(--s1) var(--s2); flex: none; align-self: start; }
-  .command { display: grid; flex: 1; min-width: 0; padding: 0 var(--s3) 0 12px; line-height: 18px; }
-  .first, .second { display: flex; align-items: center; gap: var(--s2); min-width: 0; }
-  .follow { min-width: 0; min-height: 0; display: flex; flex-direction: column; }
-  @container (max-width: 720px) { .list { border-right: 0; border-bottom: 1px solid var(--line); } }
+  .panes {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(236px, 1fr) minmax(0, 3fr);
+    border-top: 1px solid var(--line);
+  }
+  @container (max-width: 720px) {
+    .panes {
+      grid-template: minmax(84px, 1fr) minmax(0, 4fr) / minmax(0, 1fr);
+    }
+  }
+  .panes.none {
+    grid-template: minmax(0, 1fr) / minmax(0, 1fr);
+  }
+  .list {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+    border-right: 1px solid var(--line);
+  }
+  .all {
+    margin: var(--s1) var(--s2);
+    flex: none;
+    align-self: start;
+  }
+  .command {
+    display: grid;
+    flex: 1;
+    min-width: 0;
+    padding: 0 var(--s3) 0 12px;
+    line-height: 18px;
+  }
+  .first,
+  .second {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    min-width: 0;
+  }
+  .follow {
+    min-width: 0;
+    min-height: 0;
+    display: flex;
+    flex-direction: column;
+  }
+  @container (max-width: 720px) {
+    .list {
+      border-right: 0;
+      border-bottom: 1px solid var(--line);
+    }
+  }
 </style>

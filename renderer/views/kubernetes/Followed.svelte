@@ -60,30 +60,97 @@
         <h3 data-testid="followed-rest">{t.consequences(followed.length - own.length - told)}</h3>
         {#if told > 0}<button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>{t.events(told)}</button>{/if}
       </div>
-      <ol data-testid="followed-tree">{#each branches as { one, lines } (requestName(one.request))}{@render request(one, lines)}{/each}</ol>
+      <ol data-testid="followed-tree">
+        {#each branches as { one, lines } (requestName(one.request))}{@render request(one, lines)}{/each}
+      </ol>
     {:else}
       <p class="small muted between">{t.readOnly}</p>
     {/if}
     {#if kubernetes.followedMore}<p class="small faint">{t.moreFollowed}</p>{/if}
     <div class="between"><h3>{t.ownRequests}</h3></div>
-    <ol>{#each own as one (requestName(one.request))}{@render request(one, [])}{/each}</ol>
+    <ol>
+      {#each own as one (requestName(one.request))}{@render request(one, [])}{/each}
+    </ol>
   </div>
 {/if}
 
 <style>
-  .bar { display: flex; align-items: baseline; gap: var(--s2); padding: var(--s2) var(--s4); flex: none; min-width: 0; }
-  .bar h2 { flex: none; } .bar .nowrap { margin-left: auto; }
-  .all { flex: 1; padding: 0 var(--s4) var(--s4); }
-  .all:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
-  summary { display: flex; align-items: center; gap: 6px; height: 26px; min-width: 0; padding-right: var(--s1); font-size: var(--t-small); list-style: none; border-radius: var(--radius-s); }
-  summary::-webkit-details-marker { display: none; }
-  summary:hover, details[open] > summary { background: var(--hover); }
+  .bar {
+    display: flex;
+    align-items: baseline;
+    gap: var(--s2);
+    padding: var(--s2) var(--s4);
+    flex: none;
+    min-width: 0;
+  }
+  .bar h2 {
+    flex: none;
+  }
+  .bar .nowrap {
+    margin-left: auto;
+  }
+  .all {
+    flex: 1;
+    padding: 0 var(--s4) var(--s4);
+  }
+  .all:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
+  summary {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    height: 26px;
+    min-width: 0;
+    padding-right: var(--s1);
+    font-size: var(--t-small);
+    list-style: none;
+    border-radius: var(--radius-s);
+  }
+  summary::-webkit-details-marker {
+    display: none;
+  }
+  summary:hover,
+  details[open] > summary {
+    background: var(--hover);
+  }
   /* from the write that brought it about down to this one */
-  .line { position: relative; flex: 0 0 10px; height: 26px; margin-right: -2px; }
-  .line::before { content: ""; position: absolute; left: 3px; top: 0; bottom: 0; border-left: 1.5px solid var(--line-strong); }
-  .line.ends:not(.corner)::before { border: 0; }
-  .line.corner.ends::before { bottom: 50%; }
-  .line.corner::after { content: ""; position: absolute; left: 3px; right: 0; top: 50%; border-top: 1.5px solid var(--line-strong); }
-  .between { display: flex; align-items: center; gap: var(--s2); min-height: 32px; }
-  .because { padding: var(--s2) 0 0; }
+  .line {
+    position: relative;
+    flex: 0 0 10px;
+    height: 26px;
+    margin-right: -2px;
+  }
+  .line::before {
+    content: "";
+    position: absolute;
+    left: 3px;
+    top: 0;
+    bottom: 0;
+    border-left: 1.5px solid var(--line-strong);
+  }
+  .line.ends:not(.corner)::before {
+    border: 0;
+  }
+  .line.corner.ends::before {
+    bottom: 50%;
+  }
+  .line.corner::after {
+    content: "";
+    position: absolute;
+    left: 3px;
+    right: 0;
+    top: 50%;
+    border-top: 1.5px solid var(--line-strong);
+  }
+  .between {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    min-height: 32px;
+  }
+  .because {
+    padding: var(--s2) 0 0;
+  }
 </style>

@@ -13,7 +13,12 @@
   import Servers from "./Servers.svelte";
   import { kubernetes, type KubernetesTab } from "./store.svelte.ts";
 
-  const tabs: readonly (readonly [KubernetesTab, string])[] = [["objects", t.tabs.objects], ["commands", t.tabs.commands], ["servers", t.tabs.servers], ["certificates", t.tabs.certificates]];
+  const tabs: readonly (readonly [KubernetesTab, string])[] = [
+    ["objects", t.tabs.objects],
+    ["commands", t.tabs.commands],
+    ["servers", t.tabs.servers],
+    ["certificates", t.tabs.certificates],
+  ];
   const host = $derived(lab.members[0]?.host ?? "");
   /** neither an API server nor anything that one has left */
   const nothing = $derived(kubernetes.traced && kubernetes.servers.length === 0 && kubernetes.total === 0 && kubernetes.status !== "loading");
@@ -28,7 +33,10 @@
 <section class="view" aria-label={t.title} data-testid="kubernetes">
   <div class="pane-head">
     <h1>{t.title}</h1>
-    {#if kubernetes.status === "ready" && kubernetes.total > 0}<span class="count cut">{t.count(kubernetes.total)} {t.revision(kubernetes.revision)}{kubernetes.whole ? "" : `, ${t.partly(kubernetes.total)}`}</span>{/if}
+    {#if kubernetes.status === "ready" && kubernetes.total > 0}<span class="count cut">
+        {t.count(kubernetes.total)}
+        {t.revision(kubernetes.revision)}{kubernetes.whole ? "" : `, ${t.partly(kubernetes.total)}`}
+      </span>{/if}
     <span class="grow"></span>
     {#if !nothing}<Segments label={t.tabsLabel} choices={tabs} value={kubernetes.tab} onchange={(tab) => (kubernetes.tab = tab)} />{/if}
   </div>
@@ -45,11 +53,20 @@
     </Empty>
   {:else}
     <ServerStrip />
-    {#if kubernetes.tab === "objects"}<Objects />{:else if kubernetes.tab === "commands"}<Commands />{:else if kubernetes.tab === "servers"}<Servers />{:else}<Certificates />{/if}
+    {#if kubernetes.tab === "objects"}<Objects />{:else if kubernetes.tab === "commands"}<Commands />{:else if kubernetes.tab === "servers"}<Servers
+      />{:else}<Certificates />{/if}
   {/if}
 </section>
 
 <style>
-  .view { container-type: inline-size; }
-  .ways { display: flex; gap: var(--s2); flex-wrap: wrap; justify-content: center; padding-top: var(--s2); }
+  .view {
+    container-type: inline-size;
+  }
+  .ways {
+    display: flex;
+    gap: var(--s2);
+    flex-wrap: wrap;
+    justify-content: center;
+    padding-top: var(--s2);
+  }
 </style>

@@ -25,9 +25,17 @@
 
   const bytes = $derived(found === null ? new Uint8Array() : bytesOf(found.value));
   const hex = $derived(hexDump(bytes.subarray(0, HEX_BYTES)));
-  const looks: readonly (readonly [Look, string])[] = [["both", t.both], ["object", t.object], ["bytes", t.bytes]];
+  const looks: readonly (readonly [Look, string])[] = [
+    ["both", t.both],
+    ["object", t.object],
+    ["bytes", t.bytes],
+  ];
   /** the request that wrote what stands here */
-  const writer = $derived(found === null ? undefined : kubernetes.requests.findLast((request) => request.operations.some((one) => isDoneWrite(one) && one.revision === found?.modRevision)));
+  const writer = $derived(
+    found === null
+      ? undefined
+      : kubernetes.requests.findLast((request) => request.operations.some((one) => isDoneWrite(one) && one.revision === found?.modRevision)),
+  );
   const entry = $derived(kubernetes.followed?.flatMap((one) => one.written).find((one) => one.revision === found?.modRevision)?.entry ?? null);
 
   $effect(() => {
@@ -73,7 +81,9 @@
     <h2 class="cut">{found === null ? printableKey(name).split("/").at(-1) : `${found.kind === "" ? found.resource : found.kind} ${found.name}`}</h2>
     <span class="grow"></span>
     {#if found !== null && found.yaml !== ""}<Segments label={t.looks} choices={looks} value={look} onchange={(one) => (look = one)} />{/if}
-    <button class="btn quiet icon" aria-label={t.close} title={t.close} data-testid="object-close" onclick={() => (kubernetes.key = "")}><Icon name="kill" size={14} /></button>
+    <button class="btn quiet icon" aria-label={t.close} title={t.close} data-testid="object-close" onclick={() => (kubernetes.key = "")}>
+      <Icon name="kill" size={14} />
+    </button>
   </div>
   {#if status === "failed" && found === null}
     <p class="bad small note" role="alert"><b class="strong">{t.failed}</b> {failure}</p>
@@ -97,54 +107,163 @@
       <div class="sides {found.yaml === '' ? 'bytes' : look}">
         {#if found.yaml !== "" && look !== "bytes"}
           <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-          <pre class="scroll" tabindex="0" role="region" aria-label={t.object} data-testid="object-yaml"><span class="added" title={t.notStored}>{`# resourceVersion: "${found.modRevision}"  ${t.addedWhenRead}\n`}</span>{found.yaml}</pre>
+          <pre class="scroll" tabindex="0" role="region" aria-label={t.object} data-testid="object-yaml"><span class="added" title={t.notStored}
+              >{`# resourceVersion: "${found.modRevision}"  ${t.addedWhenRead}\n`}</span
+            >{found.yaml}</pre>
         {/if}
         {#if found.yaml === "" || look !== "object"}
           <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-          <pre class="scroll hex" tabindex="0" role="region" aria-label={t.bytes} data-testid="object-bytes">{hex}{#if found.valueBytes > HEX_BYTES}<span class="faint">{`\n${t.cut(HEX_BYTES, found.valueBytes)}`}</span>{/if}</pre>
+          <pre class="scroll hex" tabindex="0" role="region" aria-label={t.bytes} data-testid="object-bytes">{hex}{#if found.valueBytes > HEX_BYTES}<span
+                class="faint">{`\n${t.cut(HEX_BYTES, found.valueBytes)}`}</span
+              >{/if}</pre>
         {/if}
       </div>
       <dl class="facts small">
-        <dt>{t.facts.key}</dt><dd class="mono">{printableKey(found.key)}</dd>
-        <dt>{t.facts.create}</dt><dd>{count(found.createRevision)}, <span class="muted">{t.writes(found.version)}</span></dd>
-        <dt>{t.facts.bytes}</dt><dd>{count(found.valueBytes)} B, <span class="muted">{t.form(found.form)}</span></dd>
-        {#if found.lease !== ""}<dt>{t.facts.lease}</dt><dd class="mono">{found.lease}</dd>{/if}
-        {#if found.owners.length > 0}<dt>{t.owners}</dt><dd>{found.owners.map((owner) => `${owner.resource} ${owner.name}`).join(", ")}</dd>{/if}
+        <dt>{t.facts.key}</dt>
+        <dd class="mono">{printableKey(found.key)}</dd>
+        <dt>{t.facts.create}</dt>
+        <dd>{count(found.createRevision)}, <span class="muted">{t.writes(found.version)}</span></dd>
+        <dt>{t.facts.bytes}</dt>
+        <dd>{count(found.valueBytes)} B, <span class="muted">{t.form(found.form)}</span></dd>
+        {#if found.lease !== ""}<dt>{t.facts.lease}</dt>
+          <dd class="mono">{found.lease}</dd>{/if}
+        {#if found.owners.length > 0}<dt>{t.owners}</dt>
+          <dd>{found.owners.map((owner) => `${owner.resource} ${owner.name}`).join(", ")}</dd>{/if}
         <dt>{t.whoWrote}</dt>
         <dd>
           {#if writer === undefined}<span class="faint">{t.noWriter}</span>{:else}
-            <button class="link" data-testid="object-writer" onclick={() => toWriter(writer)}>{writer.command !== "" ? writer.command : agentName(writer.agent)}, {t.onHost(writer.host)}</button>{/if}
+            <button class="link" data-testid="object-writer" onclick={() => toWriter(writer)}>
+              {writer.command !== "" ? writer.command : agentName(writer.agent)}, {t.onHost(writer.host)}
+            </button>{/if}
         </dd>
       </dl>
       <div class="bar links">
         <button class="btn" data-testid="object-to-keys" onclick={toKeys}>{t.toKey}</button>
-        {#if entry !== null}<button class="btn" onclick={() => (preferences.set("view", "log"), screen.jumpTo(entry.index))}>{t.toEntry(entry.index)}</button>{/if}
+        {#if entry !== null}<button class="btn" onclick={() => (preferences.set("view", "log"), screen.jumpTo(entry.index))}>
+            {t.toEntry(entry.index)}
+          </button>{/if}
       </div>
       {#if found.managed !== ""}
-        <details class="small"><summary>{t.managed}</summary><pre class="scroll">{found.managed}</pre></details>
+        <details class="small">
+          <summary>{t.managed}</summary>
+          <pre class="scroll">{found.managed}</pre>
+        </details>
       {/if}
     </div>
   {/if}
 </section>
 
 <style>
-  .detail { display: flex; flex-direction: column; min-height: 0; min-width: 0; border-left: 1px solid var(--line); border-top: 1px solid var(--line); background: var(--surface); container-type: inline-size; }
-  .bar { display: flex; align-items: center; gap: var(--s2); padding: var(--s1) var(--s2) var(--s1) var(--s4); flex: none; }
-  .bar.links { padding: 0 var(--s4) var(--s2); }
-  .body { flex: 1; }
-  .note { padding: var(--s2) var(--s4); }
-  .equal { display: flex; align-items: center; flex-wrap: wrap; gap: var(--s1) var(--s2); margin: 0 var(--s4) var(--s2); padding: var(--s1) 10px; background: var(--accent-soft); border-radius: var(--radius); }
-  .pair { display: flex; align-items: baseline; gap: 6px; line-height: 16px; } .pair b { color: var(--accent); font-size: var(--t-body); }
-  .sign { color: var(--accent); font-weight: 600; }
-  .words { flex: 1 1 200px; line-height: 16px; }
-  .facts { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 2px var(--s3); padding: 0 var(--s4) var(--s2); line-height: 18px; }
-  .facts dt { color: var(--ink-2); } .facts dd { overflow-wrap: anywhere; }
-  .link { color: var(--accent); text-decoration: underline; text-underline-offset: 2px; }
-  .sealed { margin: 0 var(--s4) var(--s2); padding: var(--s2) 10px; border: 1px solid var(--line-strong); border-radius: var(--radius); line-height: 17px; }
-  .sides { display: grid; gap: var(--s2); padding: 0 var(--s4) var(--s2); grid-template-columns: minmax(0, 1fr); }
-  @container (min-width: 600px) { .sides.both { grid-template-columns: minmax(0, 1fr) max-content; } }
-  pre { padding: var(--s2) 10px; line-height: 17px; background: var(--sunken); border: 1px solid var(--line); border-radius: var(--radius); max-height: 60vh; white-space: pre; }
-  pre:focus-visible { border-radius: var(--radius); }
-  .added { color: var(--accent); }
-  details { padding: 0 var(--s4) var(--s3); } summary { color: var(--ink-2); padding: var(--s1) 0; }
+  .detail {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+    border-left: 1px solid var(--line);
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+    container-type: inline-size;
+  }
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s1) var(--s2) var(--s1) var(--s4);
+    flex: none;
+  }
+  .bar.links {
+    padding: 0 var(--s4) var(--s2);
+  }
+  .body {
+    flex: 1;
+  }
+  .note {
+    padding: var(--s2) var(--s4);
+  }
+  .equal {
+    display: flex;
+    align-items: center;
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s2);
+    margin: 0 var(--s4) var(--s2);
+    padding: var(--s1) 10px;
+    background: var(--accent-soft);
+    border-radius: var(--radius);
+  }
+  .pair {
+    display: flex;
+    align-items: baseline;
+    gap: 6px;
+    line-height: 16px;
+  }
+  .pair b {
+    color: var(--accent);
+    font-size: var(--t-body);
+  }
+  .sign {
+    color: var(--accent);
+    font-weight: 600;
+  }
+  .words {
+    flex: 1 1 200px;
+    line-height: 16px;
+  }
+  .facts {
+    display: grid;
+    grid-template-columns: max-content minmax(0, 1fr);
+    gap: 2px var(--s3);
+    padding: 0 var(--s4) var(--s2);
+    line-height: 18px;
+  }
+  .facts dt {
+    color: var(--ink-2);
+  }
+  .facts dd {
+    overflow-wrap: anywhere;
+  }
+  .link {
+    color: var(--accent);
+    text-decoration: underline;
+    text-underline-offset: 2px;
+  }
+  .sealed {
+    margin: 0 var(--s4) var(--s2);
+    padding: var(--s2) 10px;
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+    line-height: 17px;
+  }
+  .sides {
+    display: grid;
+    gap: var(--s2);
+    padding: 0 var(--s4) var(--s2);
+    grid-template-columns: minmax(0, 1fr);
+  }
+  @container (min-width: 600px) {
+    .sides.both {
+      grid-template-columns: minmax(0, 1fr) max-content;
+    }
+  }
+  pre {
+    padding: var(--s2) 10px;
+    line-height: 17px;
+    background: var(--sunken);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    max-height: 60vh;
+    white-space: pre;
+  }
+  pre:focus-visible {
+    border-radius: var(--radius);
+  }
+  .added {
+    color: var(--accent);
+  }
+  details {
+    padding: 0 var(--s4) var(--s3);
+  }
+  summary {
+    color: var(--ink-2);
+    padding: var(--s1) 0;
+  }
 </style>

@@ -27,7 +27,10 @@
       <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={kubernetes.filter} data-testid="objects-filter" />
     </div>
     {#if kubernetes.status === "failed"}
-      <div class="failed" role="alert"><span class="bad small"><b class="strong">{t.failed}</b> {kubernetes.failure}</span> <span class="muted small">{t.failedHint}</span> <button class="btn" disabled={!lab.connected} onclick={() => void kubernetes.reload()}>{t.again}</button></div>
+      <div class="failed" role="alert">
+        <span class="bad small"><b class="strong">{t.failed}</b> {kubernetes.failure}</span> <span class="muted small">{t.failedHint}</span>
+        <button class="btn" disabled={!lab.connected} onclick={() => void kubernetes.reload()}>{t.again}</button>
+      </div>
     {/if}
     {#if kubernetes.status === "loading" || kubernetes.rowStatus === "loading"}
       <Reading title={t.loading} />
@@ -37,11 +40,26 @@
       <Empty title={kubernetes.filter === "" ? t.noObjects : t.nothing(kubernetes.filter)} hint={kubernetes.filter === "" ? t.noObjectsHint : ""} />
     {:else}
       <div class="head micro faint" aria-hidden="true">
-        <span class="name">{t.columns.name}</span>{#if namespaced}<span class="ns">{t.columns.namespace}</span>{/if}<span class="age">{t.columns.age}</span><span class="rv">{t.columns.version}</span><span class="size">{t.columns.size}</span><span class="key">{t.columns.key}</span>
+        <span class="name">{t.columns.name}</span>{#if namespaced}<span class="ns">{t.columns.namespace}</span>{/if}<span class="age">
+          {t.columns.age}
+        </span><span class="rv">{t.columns.version}</span><span class="size">{t.columns.size}</span><span class="key">{t.columns.key}</span>
       </div>
-      <VirtualList items={kubernetes.shown} keyOf={(row) => row.key} label={t.table} selected={kubernetes.key === "" ? null : kubernetes.key} testid="object-list" onchoose={(row) => (kubernetes.key = row.key)} onnearend={() => void kubernetes.loadMore()}>
+      <VirtualList
+        items={kubernetes.shown}
+        keyOf={(row) => row.key}
+        label={t.table}
+        selected={kubernetes.key === "" ? null : kubernetes.key}
+        testid="object-list"
+        onchoose={(row) => (kubernetes.key = row.key)}
+        onnearend={() => void kubernetes.loadMore()}
+      >
         {#snippet row(item)}
-          <span class="name cut" title={item.name}>{item.name}{#if item.deleting} <span class="badge warn">{t.deleting}</span>{:else if item.form === "encrypted"} <span class="badge accent">{item.provider}</span>{:else if item.problem !== ""} <span class="badge bad">{t.unreadable}</span>{/if}</span>
+          <span class="name cut" title={item.name}>
+            {item.name}{#if item.deleting}
+              <span class="badge warn">{t.deleting}</span>{:else if item.form === "encrypted"}
+              <span class="badge accent">{item.provider}</span>{:else if item.problem !== ""}
+              <span class="badge bad">{t.unreadable}</span>{/if}
+          </span>
           {#if namespaced}<span class="ns cut muted">{item.namespace}</span>{/if}
           <span class="age muted">{item.created === "" ? "" : age(item.created, screen.now)}</span>
           <span class="rv" title={t.versionTitle(item.modRevision)}>{count(item.modRevision)}</span>
@@ -56,25 +74,117 @@
 </div>
 
 <style>
-  .panes { flex: 1; min-height: 0; display: grid; grid-template: minmax(0, 1fr) / minmax(132px, 200px) minmax(0, 1fr); border-top: 1px solid var(--line); }
+  .panes {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template: minmax(0, 1fr) / minmax(132px, 200px) minmax(0, 1fr);
+    border-top: 1px solid var(--line);
+  }
   /* narrow: the object lies below the table; wide: beside it */
-  .panes.open { grid-template: minmax(116px, 1fr) minmax(0, 3fr) / minmax(132px, 200px) minmax(0, 1fr); }
-  .panes.open > :global(:first-child) { grid-row: 1 / -1; }
-  @container (min-width: 1040px) { .panes.open { grid-template: minmax(0, 1fr) / minmax(132px, 200px) minmax(0, 5fr) minmax(0, 6fr); } }
-  .table { display: flex; flex-direction: column; min-height: 0; min-width: 0; }
-  .bar { display: flex; align-items: center; gap: var(--s2); padding: var(--s1) var(--s3) var(--s1) var(--s4); flex: none; }
-  .bar .field { flex: 0 1 170px; height: 24px; }
-  .head { display: flex; align-items: center; height: 22px; padding-left: 2px; overflow: hidden; scrollbar-gutter: stable; scrollbar-width: thin; border-bottom: 1px solid var(--line); flex: none; }
-  .name { flex: 2 1 120px; min-width: 90px; padding-left: 14px; }
-  .ns { flex: 1 1 80px; min-width: 50px; padding-left: var(--s2); font-size: var(--t-small); }
-  .age { flex: 0 0 52px; text-align: right; font-size: var(--t-small); }
-  .rv { flex: 0 0 104px; text-align: right; font-size: var(--t-small); }
-  .size { flex: 0 0 58px; text-align: right; font-size: var(--t-small); }
-  .key { flex: 3 1 120px; min-width: 60px; padding: 0 var(--s3); }
-  .head > span { font-size: inherit; font-family: inherit; white-space: nowrap; overflow: hidden; }
-  @container (max-width: 620px) { .size, .panes:not(.open) .age { display: none; } }
+  .panes.open {
+    grid-template: minmax(116px, 1fr) minmax(0, 3fr) / minmax(132px, 200px) minmax(0, 1fr);
+  }
+  .panes.open > :global(:first-child) {
+    grid-row: 1 / -1;
+  }
+  @container (min-width: 1040px) {
+    .panes.open {
+      grid-template: minmax(0, 1fr) / minmax(132px, 200px) minmax(0, 5fr) minmax(0, 6fr);
+    }
+  }
+  .table {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+  }
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s1) var(--s3) var(--s1) var(--s4);
+    flex: none;
+  }
+  .bar .field {
+    flex: 0 1 170px;
+    height: 24px;
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    height: 22px;
+    padding-left: 2px;
+    overflow: hidden;
+    scrollbar-gutter: stable;
+    scrollbar-width: thin;
+    border-bottom: 1px solid var(--line);
+    flex: none;
+  }
+  .name {
+    flex: 2 1 120px;
+    min-width: 90px;
+    padding-left: 14px;
+  }
+  .ns {
+    flex: 1 1 80px;
+    min-width: 50px;
+    padding-left: var(--s2);
+    font-size: var(--t-small);
+  }
+  .age {
+    flex: 0 0 52px;
+    text-align: right;
+    font-size: var(--t-small);
+  }
+  .rv {
+    flex: 0 0 104px;
+    text-align: right;
+    font-size: var(--t-small);
+  }
+  .size {
+    flex: 0 0 58px;
+    text-align: right;
+    font-size: var(--t-small);
+  }
+  .key {
+    flex: 3 1 120px;
+    min-width: 60px;
+    padding: 0 var(--s3);
+  }
+  .head > span {
+    font-size: inherit;
+    font-family: inherit;
+    white-space: nowrap;
+    overflow: hidden;
+  }
+  @container (max-width: 620px) {
+    .size,
+    .panes:not(.open) .age {
+      display: none;
+    }
+  }
   /* the object's page has its key, too */
-  @container (max-width: 700px) { .panes.open .key { display: none; } .panes.open .rv { padding-right: var(--s3); flex-basis: 112px; } }
-  .failed { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s2); padding: var(--s2) var(--s4); background: var(--bad-soft); }
-  .more { padding: var(--s1) var(--s4); border-top: 1px solid var(--line); flex: none; }
+  @container (max-width: 700px) {
+    .panes.open .key {
+      display: none;
+    }
+    .panes.open .rv {
+      padding-right: var(--s3);
+      flex-basis: 112px;
+    }
+  }
+  .failed {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s2) var(--s4);
+    background: var(--bad-soft);
+  }
+  .more {
+    padding: var(--s1) var(--s4);
+    border-top: 1px solid var(--line);
+    flex: none;
+  }
 </style>

@@ -21,7 +21,17 @@
   const rows = $derived(
     kubernetes.resources.flatMap(({ resource, count: all, namespaces }): Row[] => [
       { id: resource, resource, namespace: "", label: resource, count: all, depth: 0, opens: namespaces.length > 0 },
-      ...(open.has(resource) ? namespaces.map(([namespace, of]): Row => ({ id: `${resource} ${namespace}`, resource, namespace, label: namespace, count: of, depth: 1, opens: false })) : []),
+      ...(open.has(resource)
+        ? namespaces.map(([namespace, of]): Row => ({
+            id: `${resource} ${namespace}`,
+            resource,
+            namespace,
+            label: namespace,
+            count: of,
+            depth: 1,
+            opens: false,
+          }))
+        : []),
     ]),
   );
   const current = $derived(kubernetes.namespace === "" ? kubernetes.resource : `${kubernetes.resource} ${kubernetes.namespace}`);
@@ -49,10 +59,18 @@
     const row = rows[at];
     if (row === undefined) return;
     switch (event.key) {
-      case "ArrowDown": move(rows[at + 1]); break;
-      case "ArrowUp": move(rows[at - 1]); break;
-      case "Home": move(rows[0]); break;
-      case "End": move(rows.at(-1)); break;
+      case "ArrowDown":
+        move(rows[at + 1]);
+        break;
+      case "ArrowUp":
+        move(rows[at - 1]);
+        break;
+      case "Home":
+        move(rows[0]);
+        break;
+      case "End":
+        move(rows.at(-1));
+        break;
       case "ArrowRight":
         if (row.opens && !open.has(row.resource)) toggle(row.resource);
         else move(rows[at + 1]);
@@ -62,8 +80,11 @@
         else move(rows.find((one) => one.id === row.resource));
         break;
       case "Enter":
-      case " ": choose(row); break;
-      default: return;
+      case " ":
+        choose(row);
+        break;
+      default:
+        return;
     }
     event.preventDefault();
   }
@@ -92,7 +113,10 @@
           onclick={(event) => {
             event.stopPropagation();
             toggle(row.resource);
-          }}><Icon name={open.has(row.resource) ? "down" : "right"} size={12} /></button>
+          }}
+        >
+          <Icon name={open.has(row.resource) ? "down" : "right"} size={12} />
+        </button>
       {:else}<span class="twist"></span>{/if}
       <span class="cut grow">{row.label}</span><span class="faint n">{count(row.count)}</span>
     </div>
@@ -101,12 +125,44 @@
 </div>
 
 <style>
-  .tree { border-right: 1px solid var(--line); padding: var(--s1) 0; overflow-x: hidden; }
-  .row { display: flex; align-items: center; gap: 2px; height: 26px; padding-right: var(--s2); font-size: var(--t-small); border-left: 2px solid transparent; }
-  .row:hover { background: var(--hover); }
-  .row[aria-selected="true"] { background: var(--accent-soft); border-left-color: var(--accent); }
-  .row:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
-  .twist { width: 16px; height: 20px; display: grid; place-items: center; color: var(--ink-3); flex: none; }
-  .n { flex: none; padding-left: var(--s1); }
-  .more { padding: var(--s2) var(--s3); }
+  .tree {
+    border-right: 1px solid var(--line);
+    padding: var(--s1) 0;
+    overflow-x: hidden;
+  }
+  .row {
+    display: flex;
+    align-items: center;
+    gap: 2px;
+    height: 26px;
+    padding-right: var(--s2);
+    font-size: var(--t-small);
+    border-left: 2px solid transparent;
+  }
+  .row:hover {
+    background: var(--hover);
+  }
+  .row[aria-selected="true"] {
+    background: var(--accent-soft);
+    border-left-color: var(--accent);
+  }
+  .row:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
+  .twist {
+    width: 16px;
+    height: 20px;
+    display: grid;
+    place-items: center;
+    color: var(--ink-3);
+    flex: none;
+  }
+  .n {
+    flex: none;
+    padding-left: var(--s1);
+  }
+  .more {
+    padding: var(--s2) var(--s3);
+  }
 </style>

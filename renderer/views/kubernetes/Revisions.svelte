@@ -16,7 +16,9 @@
 {#snippet bar(name: string, seen: number, beyond: number, words: string)}
   <li class="small">
     <b class="strong">{name}</b>
-    <span class="track" aria-hidden="true"><i style:width={share(seen - beyond)}></i>{#if beyond > 0}<i class="beyond" style:width={share(beyond)}></i>{/if}</span>
+    <span class="track" aria-hidden="true">
+      <i style:width={share(seen - beyond)}></i>{#if beyond > 0}<i class="beyond" style:width={share(beyond)}></i>{/if}
+    </span>
     <span class="mono">{seen === 0 ? "" : count(seen)}</span><span class="muted" class:bad={beyond > 0}>{words}</span>
   </li>
 {/snippet}
@@ -29,11 +31,38 @@
 </ul>
 
 <style>
-  ul { display: grid; grid-template-columns: max-content minmax(80px, 1fr) max-content max-content; gap: var(--s1) var(--s2); max-width: 860px; }
-  li { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid; align-items: center; }
-  .track { display: flex; height: 8px; background: var(--track); border-radius: var(--radius-s); overflow: hidden; }
-  .track i { background: var(--accent); transition: width var(--change); }
-  .track .beyond { background: repeating-linear-gradient(135deg, var(--bad) 0 4px, transparent 4px 7px); }
-  .mono { text-align: right; }
-  @media (forced-colors: active) { .track i { forced-color-adjust: none; } }
+  ul {
+    display: grid;
+    grid-template-columns: max-content minmax(80px, 1fr) max-content max-content;
+    gap: var(--s1) var(--s2);
+    max-width: 860px;
+  }
+  li {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template-columns: subgrid;
+    align-items: center;
+  }
+  .track {
+    display: flex;
+    height: 8px;
+    background: var(--track);
+    border-radius: var(--radius-s);
+    overflow: hidden;
+  }
+  .track i {
+    background: var(--accent);
+    transition: width var(--change);
+  }
+  .track .beyond {
+    background: repeating-linear-gradient(135deg, var(--bad) 0 4px, transparent 4px 7px);
+  }
+  .mono {
+    text-align: right;
+  }
+  @media (forced-colors: active) {
+    .track i {
+      forced-color-adjust: none;
+    }
+  }
 </style>

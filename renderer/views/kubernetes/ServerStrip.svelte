@@ -24,13 +24,20 @@
 
   function wordsOf({ etcd }: ApiserverView, { standing, seen }: Judged): string {
     switch (standing) {
-      case "ended": return t.state.endedWords;
-      case "silent": return "";
-      case "serves": return t.state.servesWords(etcd?.revision ?? 0);
-      case "ahead": return t.state.aheadWords(seen, revision);
-      case "haunted": return t.state.hauntedWords(etcd?.forgotten ?? 0);
-      case "away": return t.state.awayWords(clock(etcd?.answeredAt === 0 ? (etcd?.failedAt ?? 0) : (etcd?.answeredAt ?? 0)), etcd?.failure ?? "", seen);
-      case "refused": return t.state.refusedWords(etcd?.refused ?? "");
+      case "ended":
+        return t.state.endedWords;
+      case "silent":
+        return "";
+      case "serves":
+        return t.state.servesWords(etcd?.revision ?? 0);
+      case "ahead":
+        return t.state.aheadWords(seen, revision);
+      case "haunted":
+        return t.state.hauntedWords(etcd?.forgotten ?? 0);
+      case "away":
+        return t.state.awayWords(clock(etcd?.answeredAt === 0 ? (etcd?.failedAt ?? 0) : (etcd?.answeredAt ?? 0)), etcd?.failure ?? "", seen);
+      case "refused":
+        return t.state.refusedWords(etcd?.refused ?? "");
     }
   }
 </script>
@@ -51,12 +58,52 @@
 {/if}
 
 <style>
-  .strip { display: flex; align-items: center; flex-wrap: wrap; gap: var(--s1) var(--s3); padding: 0 var(--s4) var(--s2); flex: none; }
-  .chip { display: inline-flex; align-items: center; gap: 6px; border: 1px solid var(--line); border-radius: var(--radius); padding: 2px 8px; background: var(--surface); }
-  .chip .words { color: var(--ink-2); }
-  .chip.bad { border-color: var(--bad); background: var(--bad-soft); } .chip.warn { border-color: var(--warn); background: var(--warn-soft); }
-  .dot { width: 7px; height: 7px; }
-  .trouble { padding: var(--s2) var(--s4); flex: none; max-height: 96px; overflow: auto; line-height: 17px; }
-  .trouble span { color: var(--ink); }
-  .trouble.bad { background: var(--bad-soft); } .trouble.warn { background: var(--warn-soft); }
+  .strip {
+    display: flex;
+    align-items: center;
+    flex-wrap: wrap;
+    gap: var(--s1) var(--s3);
+    padding: 0 var(--s4) var(--s2);
+    flex: none;
+  }
+  .chip {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    padding: 2px 8px;
+    background: var(--surface);
+  }
+  .chip .words {
+    color: var(--ink-2);
+  }
+  .chip.bad {
+    border-color: var(--bad);
+    background: var(--bad-soft);
+  }
+  .chip.warn {
+    border-color: var(--warn);
+    background: var(--warn-soft);
+  }
+  .dot {
+    width: 7px;
+    height: 7px;
+  }
+  .trouble {
+    padding: var(--s2) var(--s4);
+    flex: none;
+    max-height: 96px;
+    overflow: auto;
+    line-height: 17px;
+  }
+  .trouble span {
+    color: var(--ink);
+  }
+  .trouble.bad {
+    background: var(--bad-soft);
+  }
+  .trouble.warn {
+    background: var(--warn-soft);
+  }
 </style>

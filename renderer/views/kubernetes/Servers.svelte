@@ -18,7 +18,14 @@
   const ahead = $derived(new Set(judged.filter(({ standing }) => standing === "ahead").map(({ host }) => host)));
   const resources = $derived([...new Set(servers.flatMap((server) => server.caches.map((cache) => name(cache))))].sort());
   const streams = $derived(
-    servers.flatMap((server) => server.streams.map((stream) => ({ ...stream, host: server.host }))).sort((a, b) => Number(a.endedAt !== null) - Number(b.endedAt !== null) || Number(a.from === "controller") - Number(b.from === "controller") || b.openedAt - a.openedAt),
+    servers
+      .flatMap((server) => server.streams.map((stream) => ({ ...stream, host: server.host })))
+      .sort(
+        (a, b) =>
+          Number(a.endedAt !== null) - Number(b.endedAt !== null) ||
+          Number(a.from === "controller") - Number(b.from === "controller") ||
+          b.openedAt - a.openedAt,
+      ),
   );
 
   function name({ group, resource }: { readonly group: string; readonly resource: string }): string {
@@ -31,9 +38,13 @@
 
 {#snippet answer(request: KubeRequest | undefined)}
   {#if request === undefined}<span class="faint">{t.noReads}</span>{:else}
-    <span class="faint mono micro">{clock(request.at)}</span> {request.verb} {t.what(request)}
+    <span class="faint mono micro">{clock(request.at)}</span>
+    {request.verb}
+    {t.what(request)}
     <span class="badge" class:bad={request.code >= 400} class:good={request.code < 400}>{t.answered(request)}</span>
-    {#if request.message !== ""}<span class="bad">{request.message}</span>{:else if request.resourceVersion !== ""}<span class="muted">{t.rv(request.resourceVersion)}{request.items >= 0 ? `, ${t.items(request.items)}` : ""}</span>{/if}
+    {#if request.message !== ""}<span class="bad">{request.message}</span>{:else if request.resourceVersion !== ""}<span class="muted">
+        {t.rv(request.resourceVersion)}{request.items >= 0 ? `, ${t.items(request.items)}` : ""}
+      </span>{/if}
   {/if}
 {/snippet}
 
@@ -49,11 +60,21 @@
     <h2>{t.reads}</h2>
     <p class="muted small">{t.readsHint}</p>
     <table class="small" data-testid="last-reads">
-      <thead><tr><th scope="col">{t.streamColumns.server}</th><th scope="col">{t.readFrom.etcd}</th><th scope="col">{t.readFrom.cache}</th><th scope="col">{t.readFrom.write}</th></tr></thead>
+      <thead>
+        <tr>
+          <th scope="col">{t.streamColumns.server}</th><th scope="col">{t.readFrom.etcd}</th><th scope="col">{t.readFrom.cache}</th><th scope="col">
+            {t.readFrom.write}
+          </th>
+        </tr>
+      </thead>
       <tbody>
         {#each servers as server (server.host)}
           {@const last = lastAnswers(kubernetes.requests, server.host)}
-          <tr><th scope="row">{server.host}{#if server.missed > 0}<span class="faint micro block">{t.missed(server.missed)}</span>{/if}</th><td>{@render answer(last.etcd)}</td><td>{@render answer(last.cache)}</td><td>{@render answer(last.write)}</td></tr>
+          <tr>
+            <th scope="row">
+              {server.host}{#if server.missed > 0}<span class="faint micro block">{t.missed(server.missed)}</span>{/if}
+            </th><td>{@render answer(last.etcd)}</td><td>{@render answer(last.cache)}</td><td>{@render answer(last.write)}</td>
+          </tr>
         {/each}
       </tbody>
     </table>
@@ -66,7 +87,11 @@
     <p class="muted small">{t.cachesHint}</p>
     {#if resources.length === 0}<p class="faint small">{t.noCaches}</p>{:else}
       <table class="small numbers" data-testid="caches">
-        <thead><tr><th scope="col">{t.cacheColumns.resource}</th>{#each servers as server (server.host)}<th scope="col" class="n">{server.host}</th>{/each}</tr></thead>
+        <thead>
+          <tr>
+            <th scope="col">{t.cacheColumns.resource}</th>{#each servers as server (server.host)}<th scope="col" class="n">{server.host}</th>{/each}
+          </tr>
+        </thead>
         <tbody>
           {#each resources as resource (resource)}
             <tr>
@@ -92,7 +117,16 @@
     {#if streams.length === 0}<p class="faint small">{t.noStreams}</p>{:else}
       <table class="small" data-testid="streams">
         <thead>
-          <tr><th scope="col">{t.streamColumns.server}</th><th scope="col">{t.streamColumns.who}</th><th scope="col">{t.streamColumns.what}</th><th scope="col" class="n">{t.streamColumns.from}</th><th scope="col" class="n">{t.streamColumns.at}</th><th scope="col" class="n">{t.streamColumns.events}</th><th scope="col" class="n">{t.streamColumns.bookmarks}</th><th scope="col">{t.streamColumns.state}</th></tr>
+          <tr>
+            <th scope="col">{t.streamColumns.server}</th><th scope="col">{t.streamColumns.who}</th><th scope="col">{t.streamColumns.what}</th><th
+              scope="col"
+              class="n"
+            >
+              {t.streamColumns.from}
+            </th><th scope="col" class="n">{t.streamColumns.at}</th><th scope="col" class="n">{t.streamColumns.events}</th><th scope="col" class="n">
+              {t.streamColumns.bookmarks}
+            </th><th scope="col">{t.streamColumns.state}</th>
+          </tr>
         </thead>
         <tbody>
           {#each streams.slice(0, STREAMS_MAX) as stream (`${stream.host} ${stream.id} ${stream.openedAt}`)}
@@ -100,8 +134,15 @@
               <td>{stream.host}</td><td>{stream.command !== "" ? stream.command : agentName(stream.agent)} <span class="faint">{stream.user}</span></td>
               <td>{name(stream)}{stream.namespace === "" ? "" : ` in ${stream.namespace}`}</td>
               <td class="n">{stream.asked === "" ? t.fromNow : stream.asked === "0" ? t.fromCache : count(Number(stream.asked))}</td>
-              <td class="n">{stream.revision === 0 ? "" : count(stream.revision)}</td><td class="n">{count(stream.events)}</td><td class="n">{count(stream.bookmarks)}</td>
-              <td>{#if stream.endedAt === null}<span class="badge good">{t.open}</span>{:else}<span class="muted">{clock(stream.endedAt)} {stream.ended}</span>{/if}</td>
+              <td class="n">{stream.revision === 0 ? "" : count(stream.revision)}</td><td class="n">{count(stream.events)}</td><td class="n">
+                {count(stream.bookmarks)}
+              </td>
+              <td>
+                {#if stream.endedAt === null}<span class="badge good">{t.open}</span>{:else}<span class="muted">
+                    {clock(stream.endedAt)}
+                    {stream.ended}
+                  </span>{/if}
+              </td>
             </tr>
           {/each}
         </tbody>
@@ -114,16 +155,64 @@
 </div>
 
 <style>
-  .all { flex: 1; border-top: 1px solid var(--line); padding: 0 var(--s4) var(--s6); }
-  .all:focus-visible { box-shadow: inset 0 0 0 2px var(--accent); border-radius: 0; }
-  h2 { padding: var(--s3) 0 0; }
-  p { padding: 0 0 var(--s2); line-height: 17px; max-width: 90ch; }
-  table { border-collapse: collapse; width: 100%; max-width: 1400px; }
-  .numbers { width: auto; min-width: min(100%, 480px); }
-  th, td { text-align: left; vertical-align: top; padding: 4px var(--s3) 4px 0; border-bottom: 1px solid var(--line); line-height: 18px; overflow-wrap: anywhere; }
-  th { font-weight: 500; color: var(--ink-2); }
-  thead th { white-space: nowrap; }
-  tbody th { color: var(--ink); white-space: nowrap; }
-  .n { text-align: right; white-space: nowrap; }
-  .objects { display: inline-block; min-width: 64px; padding-left: var(--s2); text-align: left; } .block { display: block; font-weight: 400; }
+  .all {
+    flex: 1;
+    border-top: 1px solid var(--line);
+    padding: 0 var(--s4) var(--s6);
+  }
+  .all:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
+  h2 {
+    padding: var(--s3) 0 0;
+  }
+  p {
+    padding: 0 0 var(--s2);
+    line-height: 17px;
+    max-width: 90ch;
+  }
+  table {
+    border-collapse: collapse;
+    width: 100%;
+    max-width: 1400px;
+  }
+  .numbers {
+    width: auto;
+    min-width: min(100%, 480px);
+  }
+  th,
+  td {
+    text-align: left;
+    vertical-align: top;
+    padding: 4px var(--s3) 4px 0;
+    border-bottom: 1px solid var(--line);
+    line-height: 18px;
+    overflow-wrap: anywhere;
+  }
+  th {
+    font-weight: 500;
+    color: var(--ink-2);
+  }
+  thead th {
+    white-space: nowrap;
+  }
+  tbody th {
+    color: var(--ink);
+    white-space: nowrap;
+  }
+  .n {
+    text-align: right;
+    white-space: nowrap;
+  }
+  .objects {
+    display: inline-block;
+    min-width: 64px;
+    padding-left: var(--s2);
+    text-align: left;
+  }
+  .block {
+    display: block;
+    font-weight: 400;
+  }
 </style>

@@ -23,10 +23,21 @@
 </script>
 
 <div class="head micro faint" aria-hidden="true">
-  <span class="index">{t.columns.index}</span><span class="term-column"></span><span class="kind">{t.columns.kind}</span><span class="key">{t.columns.key}</span>
+  <span class="index">{t.columns.index}</span><span class="term-column"></span><span class="kind">{t.columns.kind}</span><span class="key">
+    {t.columns.key}
+  </span>
   <span class="n">{t.columns.size}</span><span class="holders">{t.columns.holders}</span><span class="when">{t.columns.seen}</span>
 </div>
-<VirtualList items={entries} keyOf={(entry) => entry.index} label={t.list(host)} selected={chosen?.index ?? null} anchorTop flood testid="entry-list" onchoose={(entry) => onselect(host, entry.index)}>
+<VirtualList
+  items={entries}
+  keyOf={(entry) => entry.index}
+  label={t.list(host)}
+  selected={chosen?.index ?? null}
+  anchorTop
+  flood
+  testid="entry-list"
+  onchoose={(entry) => onselect(host, entry.index)}
+>
   {#snippet row(entry)}
     <span class="index">{count(entry.index)}</span>
     <span class="term-column"><TermChip term={entry.term} /></span>
@@ -39,14 +50,49 @@
 </VirtualList>
 
 <style>
-  .head { display: flex; align-items: center; height: 26px; padding-left: 2px; border-bottom: 1px solid var(--line); flex: none; overflow: hidden; scrollbar-width: thin; scrollbar-gutter: stable; }
-  span { font-size: var(--t-small); }
-  .head span { font-size: inherit; }
-  .index { flex: 0 0 76px; padding-left: 14px; }
-  .term-column { flex: 0 0 36px; }
-  .kind { flex: 0 0 108px; }
-  .key { flex: 1; min-width: 60px; }
-  .n, .holders { flex: 0 0 64px; text-align: right; }
-  .holders { flex-basis: 84px; }
-  .when { flex: 0 0 112px; text-align: right; padding-right: var(--s4); font-size: 11px; }
+  .head {
+    display: flex;
+    align-items: center;
+    height: 26px;
+    padding-left: 2px;
+    border-bottom: 1px solid var(--line);
+    flex: none;
+    overflow: hidden;
+    scrollbar-width: thin;
+    scrollbar-gutter: stable;
+  }
+  span {
+    font-size: var(--t-small);
+  }
+  .head span {
+    font-size: inherit;
+  }
+  .index {
+    flex: 0 0 76px;
+    padding-left: 14px;
+  }
+  .term-column {
+    flex: 0 0 36px;
+  }
+  .kind {
+    flex: 0 0 108px;
+  }
+  .key {
+    flex: 1;
+    min-width: 60px;
+  }
+  .n,
+  .holders {
+    flex: 0 0 64px;
+    text-align: right;
+  }
+  .holders {
+    flex-basis: 84px;
+  }
+  .when {
+    flex: 0 0 112px;
+    text-align: right;
+    padding-right: var(--s4);
+    font-size: 11px;
+  }
 </style>

@@ -28,12 +28,16 @@
   const firstHeld = $derived(log?.entries[0]?.index ?? columns.last + 1);
   const firstIndex = $derived(member.raft?.firstIndex ?? 0);
   /** what stands before the first entry that is shown */
-  const before = $derived(firstIndex > 1 && firstIndex >= firstHeld ? t.snapshot(firstIndex - 1) : log === undefined || log.entries.length === 0 ? "" : t.older);
+  const before = $derived(
+    firstIndex > 1 && firstIndex >= firstHeld ? t.snapshot(firstIndex - 1) : log === undefined || log.entries.length === 0 ? "" : t.older,
+  );
   const inSight = (index: number): boolean => index >= from - 1 && index <= to + 1;
 </script>
 
 <div class="lane" role="row" aria-label={member.host} data-testid="lane-{member.host}">
-  <div class="head" role="rowheader"><b class="strong">{member.host}</b> <span class="faint" class:lead={roleOf(member) === "leader"}>{wordFor(member)}</span></div>
+  <div class="head" role="rowheader">
+    <b class="strong">{member.host}</b> <span class="faint" class:lead={roleOf(member) === "leader"}>{wordFor(member)}</span>
+  </div>
   <div class="cells" role="presentation" style:left="{HEAD_WIDTH}px">
     {#if firstHeld > columns.first && before !== ""}
       <div class="before" role="presentation" style:width="{Math.max(0, x(Math.min(firstHeld, columns.last + 1)) - 2)}px">
@@ -42,63 +46,195 @@
     {/if}
     <!-- by place and not by index: under load each picture has other entries, and no cell is made anew for them, nor moved: all move as one -->
     <div class="run" role="presentation" style:left="{x(from)}px">
-    {#each cells as cell, at (at)}
-      <!-- svelte-ignore a11y_click_events_have_key_events -->
-      <i
-        role="gridcell"
-        tabindex="-1"
-        id="{id}-{member.host}-{cell.index}"
-        aria-colindex={cell.index - columns.first + 2}
-        aria-selected={selected?.host === member.host && selected.index === cell.index}
-        aria-label="{t.cell(member.host, cell.index, cell.entry.term, t.states[cell.state])}{cell.overwrote > 0 ? t.overwrote(cell.overwrote) : ""}"
-        class="{termClass(cell.entry.term)} {cell.state}"
-        class:instead={cell.overwrote > 0}
-        style:left="{(cell.index - from) * CELL_PITCH}px"
-        title="{cell.index} {cell.entry.operation} {cell.entry.key}{cell.overwrote > 0 ? t.overwrote(cell.overwrote) : ""}"
-        onclick={() => onselect(cell.index)}
-      >{String(cell.index % 100).padStart(2, "0")}</i>
-    {/each}
+      {#each cells as cell, at (at)}
+        <!-- svelte-ignore a11y_click_events_have_key_events -->
+        <i
+          role="gridcell"
+          tabindex="-1"
+          id="{id}-{member.host}-{cell.index}"
+          aria-colindex={cell.index - columns.first + 2}
+          aria-selected={selected?.host === member.host && selected.index === cell.index}
+          aria-label="{t.cell(member.host, cell.index, cell.entry.term, t.states[cell.state])}{cell.overwrote > 0 ? t.overwrote(cell.overwrote) : ''}"
+          class="{termClass(cell.entry.term)} {cell.state}"
+          class:instead={cell.overwrote > 0}
+          style:left="{(cell.index - from) * CELL_PITCH}px"
+          title="{cell.index} {cell.entry.operation} {cell.entry.key}{cell.overwrote > 0 ? t.overwrote(cell.overwrote) : ''}"
+          onclick={() => onselect(cell.index)}
+        >
+          {String(cell.index % 100).padStart(2, "0")}
+        </i>
+      {/each}
     </div>
     {#if selected !== null && inSight(selected.index)}<u class="sel" class:own={selected.host === member.host} style:left="{x(selected.index) - 2}px"></u>{/if}
     {#if commit >= from}
-      <u class="commit" style:left="{Math.max(0, x(Math.max(columns.first, from)))}px" style:width="{Math.max(0, x(Math.min(commit, to) + 1) - x(Math.max(columns.first, from)) - 2)}px"></u>
+      <u
+        class="commit"
+        style:left="{Math.max(0, x(Math.max(columns.first, from)))}px"
+        style:width="{Math.max(0, x(Math.min(commit, to) + 1) - x(Math.max(columns.first, from)) - 2)}px"
+      ></u>
       {#if inSight(commit)}<u class="commit end" style:left="{x(commit) + CELL_WIDTH - 1}px"></u>{/if}
     {/if}
     {#if applied > 0 && inSight(applied)}<u class="applied" style:left="{x(applied) + CELL_WIDTH}px"></u>{/if}
     {#if progress !== undefined}
-      {#if progress.match > 0 && inSight(progress.match)}<b class="match" title="{t.legend.match} {progress.match}" style:left="{x(progress.match) + CELL_WIDTH / 2 - 3}px"></b>{/if}
+      {#if progress.match > 0 && inSight(progress.match)}<b
+          class="match"
+          title="{t.legend.match} {progress.match}"
+          style:left="{x(progress.match) + CELL_WIDTH / 2 - 3}px"
+        ></b>{/if}
       {#if inSight(progress.next)}<b class="next" title="{t.legend.next} {progress.next}" style:left="{x(progress.next) + CELL_WIDTH / 2 - 4}px"></b>{/if}
     {/if}
   </div>
 </div>
 
 <style>
-  .lane { position: relative; height: 46px; }
-  .head { position: sticky; left: 0; z-index: 2; width: 122px; padding-left: var(--s4); height: 46px; display: flex; gap: 6px; align-items: center; font-size: 12px; background: linear-gradient(to right, var(--ground) 92%, transparent); }
-  .lead { color: var(--ink); }
-  .cells { position: absolute; top: 11px; height: 24px; }
-  .run { position: absolute; top: 0; }
-  i { position: absolute; top: 0; width: 20px; height: 24px; contain: strict; font: 500 10px/22px var(--sans); font-variant-numeric: tabular-nums; text-align: center; border-radius: 3px; border: 1px solid var(--tc); }
-  .committed { background: var(--tc); color: var(--tc-ink); }
-  .durable { background: color-mix(in srgb, var(--tc) 28%, transparent); border: 1px dashed var(--tc-line); color: var(--ink-2); }
-  .pending { border: 1px dashed var(--tc-line); color: var(--ink-2); }
-  .overwritten { border-color: var(--line-strong); color: var(--ink-2); background: repeating-linear-gradient(135deg, var(--line-strong) 0 1px, transparent 1px 5px); }
+  .lane {
+    position: relative;
+    height: 46px;
+  }
+  .head {
+    position: sticky;
+    left: 0;
+    z-index: 2;
+    width: 122px;
+    padding-left: var(--s4);
+    height: 46px;
+    display: flex;
+    gap: 6px;
+    align-items: center;
+    font-size: 12px;
+    background: linear-gradient(to right, var(--ground) 92%, transparent);
+  }
+  .lead {
+    color: var(--ink);
+  }
+  .cells {
+    position: absolute;
+    top: 11px;
+    height: 24px;
+  }
+  .run {
+    position: absolute;
+    top: 0;
+  }
+  i {
+    position: absolute;
+    top: 0;
+    width: 20px;
+    height: 24px;
+    contain: strict;
+    font: 500 10px/22px var(--sans);
+    font-variant-numeric: tabular-nums;
+    text-align: center;
+    border-radius: 3px;
+    border: 1px solid var(--tc);
+  }
+  .committed {
+    background: var(--tc);
+    color: var(--tc-ink);
+  }
+  .durable {
+    background: color-mix(in srgb, var(--tc) 28%, transparent);
+    border: 1px dashed var(--tc-line);
+    color: var(--ink-2);
+  }
+  .pending {
+    border: 1px dashed var(--tc-line);
+    color: var(--ink-2);
+  }
+  .overwritten {
+    border-color: var(--line-strong);
+    color: var(--ink-2);
+    background: repeating-linear-gradient(135deg, var(--line-strong) 0 1px, transparent 1px 5px);
+  }
   /* what stood there is gone, and leaves its hatching below */
-  .instead::after { content: ""; position: absolute; inset: auto 0 0; height: 6px; border-top: 1px solid var(--ground); background: var(--ground) repeating-linear-gradient(135deg, var(--ink-2) 0 1px, transparent 1px 4px); }
-  i:hover { box-shadow: 0 0 0 1px var(--surface), 0 0 0 2px var(--ink-2); }
-  u { position: absolute; text-decoration: none; pointer-events: none; }
-  .sel { top: -2px; width: 24px; height: 28px; border-radius: 5px; border: 1.5px solid color-mix(in srgb, var(--accent) 55%, transparent); }
-  .sel.own { border: 2px solid var(--accent); box-shadow: inset 0 0 0 1px var(--ground); }
-  .commit { top: -6px; height: 2px; background: var(--ink-3); border-radius: 1px; }
-  .commit.end { width: 2px; height: 5px; background: var(--ink-3); }
-  .applied { top: -8px; bottom: -5px; width: 2px; background: var(--ink); border-radius: 1px; }
-  .match { position: absolute; top: 27px; width: 6px; height: 6px; border-radius: 50%; background: var(--ink-2); }
-  .next { position: absolute; top: 27px; border: 4px solid transparent; border-top: 0; border-bottom: 6px solid var(--ink-2); }
-  .before { position: absolute; left: 0; top: 0; height: 24px; border: 1px solid var(--line); border-radius: 3px; background: var(--sunken); font-size: 11px; line-height: 22px; color: var(--ink-3); }
-  .before span { position: sticky; left: 134px; padding: 0 6px; white-space: nowrap; }
+  .instead::after {
+    content: "";
+    position: absolute;
+    inset: auto 0 0;
+    height: 6px;
+    border-top: 1px solid var(--ground);
+    background: var(--ground) repeating-linear-gradient(135deg, var(--ink-2) 0 1px, transparent 1px 4px);
+  }
+  i:hover {
+    box-shadow:
+      0 0 0 1px var(--surface),
+      0 0 0 2px var(--ink-2);
+  }
+  u {
+    position: absolute;
+    text-decoration: none;
+    pointer-events: none;
+  }
+  .sel {
+    top: -2px;
+    width: 24px;
+    height: 28px;
+    border-radius: 5px;
+    border: 1.5px solid color-mix(in srgb, var(--accent) 55%, transparent);
+  }
+  .sel.own {
+    border: 2px solid var(--accent);
+    box-shadow: inset 0 0 0 1px var(--ground);
+  }
+  .commit {
+    top: -6px;
+    height: 2px;
+    background: var(--ink-3);
+    border-radius: 1px;
+  }
+  .commit.end {
+    width: 2px;
+    height: 5px;
+    background: var(--ink-3);
+  }
+  .applied {
+    top: -8px;
+    bottom: -5px;
+    width: 2px;
+    background: var(--ink);
+    border-radius: 1px;
+  }
+  .match {
+    position: absolute;
+    top: 27px;
+    width: 6px;
+    height: 6px;
+    border-radius: 50%;
+    background: var(--ink-2);
+  }
+  .next {
+    position: absolute;
+    top: 27px;
+    border: 4px solid transparent;
+    border-top: 0;
+    border-bottom: 6px solid var(--ink-2);
+  }
+  .before {
+    position: absolute;
+    left: 0;
+    top: 0;
+    height: 24px;
+    border: 1px solid var(--line);
+    border-radius: 3px;
+    background: var(--sunken);
+    font-size: 11px;
+    line-height: 22px;
+    color: var(--ink-3);
+  }
+  .before span {
+    position: sticky;
+    left: 134px;
+    padding: 0 6px;
+    white-space: nowrap;
+  }
   /* five lanes and what they say in words, in the smallest window */
   @container log (max-height: 480px) {
-    .lane, .head { height: 40px; }
-    .cells { top: 8px; }
+    .lane,
+    .head {
+      height: 40px;
+    }
+    .cells {
+      top: 8px;
+    }
   }
 </style>

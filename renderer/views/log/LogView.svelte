@@ -114,8 +114,14 @@
     const index = entrySelection?.index ?? columns.last;
     const page = Math.max(1, Math.floor((width - HEAD_WIDTH) / CELL_PITCH) - 1);
     const moves: Record<string, readonly [number, number]> = {
-      ArrowRight: [lane, index + 1], ArrowLeft: [lane, index - 1], ArrowDown: [lane + 1, index], ArrowUp: [lane - 1, index],
-      PageDown: [lane, index + page], PageUp: [lane, index - page], Home: [lane, columns.first], End: [lane, columns.last],
+      ArrowRight: [lane, index + 1],
+      ArrowLeft: [lane, index - 1],
+      ArrowDown: [lane + 1, index],
+      ArrowUp: [lane - 1, index],
+      PageDown: [lane, index + page],
+      PageUp: [lane, index - page],
+      Home: [lane, columns.first],
+      End: [lane, columns.last],
     };
     if (event.key === "Enter") {
       event.preventDefault();
@@ -155,7 +161,9 @@
       aria-label={t.grid}
       aria-colcount={columns.last - columns.first + 2}
       aria-rowcount={lanes.length}
-      aria-activedescendant={entrySelection !== null && entrySelection.index >= from && entrySelection.index <= to ? `${id}-${entrySelection.host}-${entrySelection.index}` : undefined}
+      aria-activedescendant={entrySelection !== null && entrySelection.index >= from && entrySelection.index <= to
+        ? `${id}-${entrySelection.host}-${entrySelection.index}`
+        : undefined}
       bind:this={scroller}
       bind:clientWidth={width}
       {onscroll}
@@ -177,13 +185,52 @@
 </section>
 
 <style>
-  .view { container: log / size; }
-  .lanes { flex: none; max-height: 62%; padding-bottom: var(--s2); position: relative; overflow-y: auto; }
-  .lanes:focus-visible { box-shadow: none; outline: 2px solid var(--accent); outline-offset: -2px; border-radius: 0; }
+  .view {
+    container: log / size;
+  }
+  .lanes {
+    flex: none;
+    max-height: 62%;
+    padding-bottom: var(--s2);
+    position: relative;
+    overflow-y: auto;
+  }
+  .lanes:focus-visible {
+    box-shadow: none;
+    outline: 2px solid var(--accent);
+    outline-offset: -2px;
+    border-radius: 0;
+  }
   /* with a cell selected, that cell shows where the keyboard is */
-  .lanes.chosen:focus-visible { outline-color: transparent; }
-  .all { position: relative; }
-  .heads { position: relative; height: 22px; color: var(--ink-3); font-size: 11px; line-height: 20px; }
-  .heads::before { content: ""; position: sticky; left: 0; z-index: 1; display: block; width: 122px; height: 22px; background: var(--ground); }
-  .heads i { position: absolute; top: 0; font-style: normal; width: 60px; margin-left: -20px; text-align: center; }
+  .lanes.chosen:focus-visible {
+    outline-color: transparent;
+  }
+  .all {
+    position: relative;
+  }
+  .heads {
+    position: relative;
+    height: 22px;
+    color: var(--ink-3);
+    font-size: 11px;
+    line-height: 20px;
+  }
+  .heads::before {
+    content: "";
+    position: sticky;
+    left: 0;
+    z-index: 1;
+    display: block;
+    width: 122px;
+    height: 22px;
+    background: var(--ground);
+  }
+  .heads i {
+    position: absolute;
+    top: 0;
+    font-style: normal;
+    width: 60px;
+    margin-left: -20px;
+    text-align: center;
+  }
 </style>

@@ -36,7 +36,11 @@
   }
 
   function all(fate: "delivered" | "dropped"): void {
-    decide(fate === "delivered" ? t.goAll : t.loseAll, letters.map((letter) => letter.id), fate);
+    decide(
+      fate === "delivered" ? t.goAll : t.loseAll,
+      letters.map((letter) => letter.id),
+      fate,
+    );
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -59,9 +63,25 @@
   <div class="clocks small">
     <span class="muted">{t.clocks}</span>
     {#each live as member (member.host)}
-      <button class="btn" title={t.fireHint(member.raft?.role === "leader")} disabled={!lab.connected} data-testid="fire-{member.host}" onclick={() => act(t.fire(member.host), "step.ticks", { host: member.host, count: 0 })}>{t.fire(member.host)}</button>
+      <button
+        class="btn"
+        title={t.fireHint(member.raft?.role === "leader")}
+        disabled={!lab.connected}
+        data-testid="fire-{member.host}"
+        onclick={() => act(t.fire(member.host), "step.ticks", { host: member.host, count: 0 })}
+      >
+        {t.fire(member.host)}
+      </button>
     {/each}
-    <button class="btn" title={t.passHint} disabled={!lab.connected} data-testid="pass-time" onclick={() => act(t.pass(ELECTION_TICKS), "step.ticks", { host: "", count: ELECTION_TICKS })}>{t.pass(ELECTION_TICKS)}</button>
+    <button
+      class="btn"
+      title={t.passHint}
+      disabled={!lab.connected}
+      data-testid="pass-time"
+      onclick={() => act(t.pass(ELECTION_TICKS), "step.ticks", { host: "", count: ELECTION_TICKS })}
+    >
+      {t.pass(ELECTION_TICKS)}
+    </button>
   </div>
   {#if letters.length === 0}<p class="muted small">{t.none}</p>{/if}
   <!-- also while it is empty: who works by keyboard stays here for the next letter -->
@@ -71,23 +91,75 @@
       {#snippet row(letter)}
         <span class="way mono">{wayOf(letter)}</span>
         <span class="kind">{letter.type.replace(/^Msg/, "")}</span>
-        <span class="term-of">{#if letter.term > 0}<TermChip term={letter.term} />{/if}</span>
+        <span class="term-of">
+          {#if letter.term > 0}<TermChip term={letter.term} />{/if}
+        </span>
         <span class="words cut" title={letterWords(letter)}>{letterWords(letter)}</span>
-        <button class="btn" tabindex="-1" disabled={!lab.connected} aria-label="{t.go}: {wayOf(letter)}, {letterWords(letter)}" onclick={() => settle(letter, "delivered")}>{t.go}</button>
-        <button class="btn quiet" tabindex="-1" disabled={!lab.connected} aria-label="{t.lose}: {wayOf(letter)}, {letterWords(letter)}" onclick={() => settle(letter, "dropped")}>{t.lose}</button>
+        <button
+          class="btn"
+          tabindex="-1"
+          disabled={!lab.connected}
+          aria-label="{t.go}: {wayOf(letter)}, {letterWords(letter)}"
+          onclick={() => settle(letter, "delivered")}
+        >
+          {t.go}
+        </button>
+        <button
+          class="btn quiet"
+          tabindex="-1"
+          disabled={!lab.connected}
+          aria-label="{t.lose}: {wayOf(letter)}, {letterWords(letter)}"
+          onclick={() => settle(letter, "dropped")}
+        >
+          {t.lose}
+        </button>
       {/snippet}
     </VirtualList>
   </div>
 </section>
 
 <style>
-  section { flex: 0 1 44%; min-height: 150px; display: flex; flex-direction: column; border-top: 1px solid var(--line); background: var(--surface); }
-  .clocks { display: flex; flex-wrap: wrap; align-items: center; gap: var(--s1) var(--s2); padding: 0 var(--s4) var(--s2); }
-  .letters { flex: 1; min-height: 0; display: flex; flex-direction: column; }
-  p { padding: var(--s1) var(--s4); }
-  .way { flex: 0 0 94px; padding-left: 14px; }
-  .kind { flex: 0 0 108px; color: var(--ink-2); }
-  .term-of { flex: 0 0 30px; }
-  .words { flex: 1; padding: 0 var(--s2); }
-  .letters .btn { height: 24px; padding: 0 8px; }
+  section {
+    flex: 0 1 44%;
+    min-height: 150px;
+    display: flex;
+    flex-direction: column;
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .clocks {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--s1) var(--s2);
+    padding: 0 var(--s4) var(--s2);
+  }
+  .letters {
+    flex: 1;
+    min-height: 0;
+    display: flex;
+    flex-direction: column;
+  }
+  p {
+    padding: var(--s1) var(--s4);
+  }
+  .way {
+    flex: 0 0 94px;
+    padding-left: 14px;
+  }
+  .kind {
+    flex: 0 0 108px;
+    color: var(--ink-2);
+  }
+  .term-of {
+    flex: 0 0 30px;
+  }
+  .words {
+    flex: 1;
+    padding: 0 var(--s2);
+  }
+  .letters .btn {
+    height: 24px;
+    padding: 0 8px;
+  }
 </style>

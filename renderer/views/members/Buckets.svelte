@@ -39,13 +39,23 @@
 
 <div class="scroll table" role="group" aria-label={t.buckets}>
   <table data-testid="buckets">
-    <thead><tr><th>{t.bucketColumns.name}</th><th class="n">{t.bucketColumns.keys}</th><th class="n">{t.bucketColumns.leaves}</th><th class="n">{t.bucketColumns.branches}</th><th class="n">{t.bucketColumns.depth}</th></tr></thead>
+    <thead>
+      <tr>
+        <th>{t.bucketColumns.name}</th><th class="n">{t.bucketColumns.keys}</th><th class="n">{t.bucketColumns.leaves}</th><th class="n">
+          {t.bucketColumns.branches}
+        </th><th class="n">{t.bucketColumns.depth}</th>
+      </tr>
+    </thead>
     <tbody>
       {#each buckets as one (one.name)}
         <tr class:sel={one.name === bucket}>
-          <th scope="row"><button class="mono" aria-pressed={one.name === bucket} data-testid="bucket-{one.name}" onclick={() => void read(one.name, "")}>{one.name}</button></th>
+          <th scope="row">
+            <button class="mono" aria-pressed={one.name === bucket} data-testid="bucket-{one.name}" onclick={() => void read(one.name, "")}>{one.name}</button>
+          </th>
           <td class="n">{count(one.keys)}</td>
-          {#if one.inline}<td class="n faint" colspan="3">{t.inline}</td>{:else}<td class="n">{count(one.leafPages)}</td><td class="n">{count(one.branchPages)}</td><td class="n">{one.depth}</td>{/if}
+          {#if one.inline}<td class="n faint" colspan="3">{t.inline}</td>{:else}<td class="n">{count(one.leafPages)}</td><td class="n">
+              {count(one.branchPages)}
+            </td><td class="n">{one.depth}</td>{/if}
         </tr>
       {/each}
     </tbody>
@@ -61,15 +71,53 @@
 {/if}
 
 <style>
-  .table { flex: 0 1 auto; max-height: 55%; padding: 0 var(--s4); }
-  table { width: 100%; border-collapse: collapse; font-size: var(--t-small); }
-  thead th { color: var(--ink-3); font-weight: 500; position: sticky; top: 0; background: var(--ground); height: 24px; }
-  th { text-align: left; }
-  .n { text-align: right; padding-left: var(--s2); }
-  tbody tr { border-top: 1px solid var(--line); height: 24px; }
-  tbody tr:hover { background: var(--hover); }
-  .sel { background: var(--accent-soft); }
-  button { width: 100%; height: 24px; }
-  .pairs { flex: 1; min-height: 90px; display: flex; flex-direction: column; border-top: 1px solid var(--line-strong); }
-  .note { padding: var(--s2) var(--s4); }
+  .table {
+    flex: 0 1 auto;
+    max-height: 55%;
+    padding: 0 var(--s4);
+  }
+  table {
+    width: 100%;
+    border-collapse: collapse;
+    font-size: var(--t-small);
+  }
+  thead th {
+    color: var(--ink-3);
+    font-weight: 500;
+    position: sticky;
+    top: 0;
+    background: var(--ground);
+    height: 24px;
+  }
+  th {
+    text-align: left;
+  }
+  .n {
+    text-align: right;
+    padding-left: var(--s2);
+  }
+  tbody tr {
+    border-top: 1px solid var(--line);
+    height: 24px;
+  }
+  tbody tr:hover {
+    background: var(--hover);
+  }
+  .sel {
+    background: var(--accent-soft);
+  }
+  button {
+    width: 100%;
+    height: 24px;
+  }
+  .pairs {
+    flex: 1;
+    min-height: 90px;
+    display: flex;
+    flex-direction: column;
+    border-top: 1px solid var(--line-strong);
+  }
+  .note {
+    padding: var(--s2) var(--s4);
+  }
 </style>

@@ -33,7 +33,15 @@
 </script>
 
 <div class="head">
-  <Segments label={t.parts} choices={[["buckets", t.buckets], ["pages", t.pages]] as const} value={part} onchange={(one) => (part = one)} />
+  <Segments
+    label={t.parts}
+    choices={[
+      ["buckets", t.buckets],
+      ["pages", t.pages],
+    ] as const}
+    value={part}
+    onchange={(one) => (part = one)}
+  />
   <span class="grow"></span>
   <button class="btn quiet" disabled={!lab.connected} onclick={() => (asked += 1)}>{text.member.again}</button>
 </div>
@@ -44,9 +52,20 @@
   {#if answer.database !== null}
     {@const database = answer.database}
     <p class="facts small muted" data-testid="database-facts">
-      {count(database.pages)} {t.dbFacts.used}, {count(database.freePages)} {t.dbFacts.free}, {t.dbFacts.page} {count(database.pageSize)} B, {t.dbFacts.file} {size(database.bytes)}
+      {count(database.pages)}
+      {t.dbFacts.used}, {count(database.freePages)}
+      {t.dbFacts.free}, {t.dbFacts.page}
+      {count(database.pageSize)} B, {t.dbFacts.file}
+      {size(database.bytes)}
       {#each database.metas as meta (meta.page)}
-        <span class="meta"><b class="strong">{t.dbFacts.meta(meta.page)}</b> {#if meta.problem !== ""}<span class="bad">{meta.problem}</span>{:else}{t.metaWords(meta.txid, meta.root, meta.freelist)}{#if meta.txid === database.txid}<span class="badge accent">{t.current}</span>{/if}{/if}</span>
+        <span class="meta">
+          <b class="strong">{t.dbFacts.meta(meta.page)}</b>
+          {#if meta.problem !== ""}<span class="bad">{meta.problem}</span>{:else}{t.metaWords(
+              meta.txid,
+              meta.root,
+              meta.freelist,
+            )}{#if meta.txid === database.txid}<span class="badge accent">{t.current}</span>{/if}{/if}
+        </span>
       {/each}
     </p>
     {#key `${asked} ${lab.epoch}`}
@@ -56,8 +75,24 @@
 {/if}
 
 <style>
-  .head { display: flex; align-items: center; gap: var(--s2); height: 34px; padding: 0 var(--s2) 0 var(--s4); flex: none; }
-  .facts { padding: 0 var(--s4) var(--s2); line-height: 18px; border-bottom: 1px solid var(--line); flex: none; }
-  .meta { display: block; }
-  .badge { margin-left: var(--s1); }
+  .head {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    height: 34px;
+    padding: 0 var(--s2) 0 var(--s4);
+    flex: none;
+  }
+  .facts {
+    padding: 0 var(--s4) var(--s2);
+    line-height: 18px;
+    border-bottom: 1px solid var(--line);
+    flex: none;
+  }
+  .meta {
+    display: block;
+  }
+  .badge {
+    margin-left: var(--s1);
+  }
 </style>

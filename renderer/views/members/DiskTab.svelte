@@ -56,7 +56,15 @@
 {:else}
   <div class="panes">
     <div class="files">
-      <p class="head small"><b class="mono cut" title={t.of(directory)}>{directory}</b><span class="grow"></span><button class="btn quiet" disabled={!lab.connected} onclick={() => (asked += 1)}>{text.member.again}</button></p>
+      <p class="head small">
+        <b class="mono cut" title={t.of(directory)}>{directory}</b><span class="grow"></span><button
+          class="btn quiet"
+          disabled={!lab.connected}
+          onclick={() => (asked += 1)}
+        >
+          {text.member.again}
+        </button>
+      </p>
       <VirtualList items={files} keyOf={(one) => one.name} label={t.files} selected={chosen} testid="disk-files" onchoose={(one) => (chosen = one.name)}>
         {#snippet row(one)}
           <span class="name mono cut" title={one.name}>{shortName(one.name)}</span>
@@ -80,12 +88,47 @@
 {/if}
 
 <style>
-  .panes { flex: 1; min-height: 0; display: grid; grid-template-columns: minmax(150px, 208px) minmax(0, 1fr); border-top: 1px solid var(--line); }
-  .files { display: flex; flex-direction: column; min-height: 0; border-right: 1px solid var(--line); }
-  .head { display: flex; align-items: center; gap: var(--s1); padding: 0 var(--s1) 0 var(--s4); height: 30px; min-width: 0; }
-  .head b { font-size: 11px; }
-  .name { flex: 1; padding-left: 14px; font-size: 11px; }
-  .bytes { flex: 0 0 58px; text-align: right; padding-right: var(--s2); }
-  .more { padding: var(--s1) var(--s4); }
-  .content { display: flex; flex-direction: column; min-height: 0; min-width: 0; }
+  .panes {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template-columns: minmax(150px, 208px) minmax(0, 1fr);
+    border-top: 1px solid var(--line);
+  }
+  .files {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    border-right: 1px solid var(--line);
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+    padding: 0 var(--s1) 0 var(--s4);
+    height: 30px;
+    min-width: 0;
+  }
+  .head b {
+    font-size: 11px;
+  }
+  .name {
+    flex: 1;
+    padding-left: 14px;
+    font-size: 11px;
+  }
+  .bytes {
+    flex: 0 0 58px;
+    text-align: right;
+    padding-right: var(--s2);
+  }
+  .more {
+    padding: var(--s1) var(--s4);
+  }
+  .content {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+  }
 </style>

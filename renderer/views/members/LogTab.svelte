@@ -58,7 +58,9 @@
 
   const shown = $derived.by(() => {
     const wanted = words.toLowerCase();
-    return lines.filter((line) => weight[line.level] >= least[level] && (wanted === "" || `${line.message} ${line.detail}`.toLowerCase().includes(wanted))).toReversed();
+    return lines
+      .filter((line) => weight[line.level] >= least[level] && (wanted === "" || `${line.message} ${line.detail}`.toLowerCase().includes(wanted)))
+      .toReversed();
   });
   const detail = $derived(lines.find((line) => line.id === chosen));
   const levels = Object.entries(t.levels) as readonly (readonly [Least, string])[];
@@ -67,7 +69,9 @@
 <div class="bar">
   <Segments label={t.level} choices={levels} value={level} onchange={(one) => (level = one)} />
   <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={words} data-testid="log-filter" />
-  <span class="faint small nowrap" data-testid="log-count">{t.shown(shown.length, lines.length)}{older ? `, ${t.older}` : ""}{missed > 0 ? `, ${t.missed(missed)}` : ""}</span>
+  <span class="faint small nowrap" data-testid="log-count">
+    {t.shown(shown.length, lines.length)}{older ? `, ${t.older}` : ""}{missed > 0 ? `, ${t.missed(missed)}` : ""}
+  </span>
 </div>
 {#if status === "failed"}
   <Empty title={text.member.failed} hint={failure}><button class="btn" onclick={() => void load()}>{text.member.again}</button></Empty>
@@ -82,21 +86,59 @@
     {#snippet row(line)}
       <span class="when mono faint">{clockMs(line.at)}</span>
       <span class="level {tone[line.level]}">{line.level === "other" ? "" : line.level}</span>
-      <span class="words cut"><span class={line.level === "error" || line.level === "fatal" ? "bad" : line.level === "warn" ? "warn" : ""}>{line.message}</span> <span class="faint mono">{line.detail}</span></span>
+      <span class="words cut">
+        <span class={line.level === "error" || line.level === "fatal" ? "bad" : line.level === "warn" ? "warn" : ""}>{line.message}</span>
+        <span class="faint mono">{line.detail}</span>
+      </span>
     {/snippet}
   </VirtualList>
   {#if detail !== undefined}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <div class="scroll detail small" tabindex="0" role="region" aria-label={t.detail} data-testid="log-detail"><b class="strong">{detail.message}</b><pre>{detail.detail.replaceAll("  ", "\n")}</pre></div>
+    <div class="scroll detail small" tabindex="0" role="region" aria-label={t.detail} data-testid="log-detail">
+      <b class="strong">{detail.message}</b>
+      <pre>{detail.detail.replaceAll("  ", "\n")}</pre>
+    </div>
   {/if}
 {/if}
 
 <style>
-  .bar { display: flex; align-items: center; gap: var(--s3); padding: 0 var(--s4) var(--s2); border-bottom: 1px solid var(--line); flex: none; }
-  .field { width: 220px; flex: 0 1 220px; }
-  .when { flex: 0 0 112px; padding-left: 14px; font-size: 11px; }
-  .level { flex: 0 0 46px; font-size: var(--t-small); }
-  .words { flex: 1; font-size: var(--t-small); padding-right: var(--s3); }
-  .detail { flex: 0 1 auto; max-height: 40%; border-top: 1px solid var(--line-strong); background: var(--surface); padding: var(--s2) var(--s4); }
-  pre { white-space: pre-wrap; overflow-wrap: anywhere; line-height: 17px; color: var(--ink-2); }
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: var(--s3);
+    padding: 0 var(--s4) var(--s2);
+    border-bottom: 1px solid var(--line);
+    flex: none;
+  }
+  .field {
+    width: 220px;
+    flex: 0 1 220px;
+  }
+  .when {
+    flex: 0 0 112px;
+    padding-left: 14px;
+    font-size: 11px;
+  }
+  .level {
+    flex: 0 0 46px;
+    font-size: var(--t-small);
+  }
+  .words {
+    flex: 1;
+    font-size: var(--t-small);
+    padding-right: var(--s3);
+  }
+  .detail {
+    flex: 0 1 auto;
+    max-height: 40%;
+    border-top: 1px solid var(--line-strong);
+    background: var(--surface);
+    padding: var(--s2) var(--s4);
+  }
+  pre {
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+    line-height: 17px;
+    color: var(--ink-2);
+  }
 </style>

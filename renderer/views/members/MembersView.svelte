@@ -26,7 +26,12 @@
     {#if member !== undefined}<span class="count">{wordFor(member)}</span>{/if}
     <Segments label={t.tabsLabel} choices={tabs} value={tab} onchange={(one) => preferences.set("memberTab", one)} />
     <span class="grow"></span>
-    {#if hosts.length > 1}<Segments label={t.hosts} choices={hosts.map((one) => [one, one] as const)} value={host} onchange={(one) => preferences.set("memberHost", one)} />{/if}
+    {#if hosts.length > 1}<Segments
+        label={t.hosts}
+        choices={hosts.map((one) => [one, one] as const)}
+        value={host}
+        onchange={(one) => preferences.set("memberHost", one)}
+      />{/if}
   </div>
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
@@ -47,5 +52,7 @@
 </section>
 
 <style>
-  .down { padding: 0 var(--s4) var(--s1); }
+  .down {
+    padding: 0 var(--s4) var(--s1);
+  }
 </style>

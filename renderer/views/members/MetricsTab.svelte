@@ -30,7 +30,12 @@
     { id: "committed", name: t.charts.committed, print: rate, lines: [line("", (one) => one.committed)] },
     { id: "fsync", name: t.charts.fsync, print: milliseconds, lines: [line("", (one) => one.fsyncMs)] },
     { id: "commit", name: t.charts.commit, print: milliseconds, lines: [line("", (one) => one.commitMs)] },
-    { id: "trip", name: t.charts.roundTrip, print: milliseconds, lines: peers.map((id) => line(lab.hostOf(id) || id.slice(0, 4), (one) => one.roundTripMs[id] ?? -1)) },
+    {
+      id: "trip",
+      name: t.charts.roundTrip,
+      print: milliseconds,
+      lines: peers.map((id) => line(lab.hostOf(id) || id.slice(0, 4), (one) => one.roundTripMs[id] ?? -1)),
+    },
     { id: "db", name: t.charts.db, print: size, lines: [line("", (one) => one.dbBytes), line(t.charts.dbUsed, (one) => one.dbBytesInUse)] },
     { id: "memory", name: t.charts.memory, print: size, lines: [line("", (one) => one.residentBytes)] },
     { id: "pending", name: t.charts.pending, print: count, lines: [line("", (one) => one.pending)] },
@@ -54,5 +59,12 @@
 {/if}
 
 <style>
-  .charts { flex: 1; display: grid; grid-template-columns: repeat(auto-fill, minmax(236px, 1fr)); gap: var(--s3); padding: var(--s1) var(--s4) var(--s4); align-content: start; }
+  .charts {
+    flex: 1;
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(236px, 1fr));
+    gap: var(--s3);
+    padding: var(--s1) var(--s4) var(--s4);
+    align-content: start;
+  }
 </style>

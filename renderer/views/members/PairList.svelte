@@ -21,7 +21,15 @@
   }
 </script>
 
-<VirtualList items={pairs} keyOf={(pair) => pair.rawKey} {label} selected={chosen} testid="pairs" onchoose={choose} {...onnearend === undefined ? {} : { onnearend }}>
+<VirtualList
+  items={pairs}
+  keyOf={(pair) => pair.rawKey}
+  {label}
+  selected={chosen}
+  testid="pairs"
+  onchoose={choose}
+  {...onnearend === undefined ? {} : { onnearend }}
+>
   {#snippet row(pair)}
     <span class="key mono cut" title={pair.key}>{pair.key}</span>
     <span class="bytes muted">{count(pair.bytes)} B</span>
@@ -36,8 +44,28 @@
 {/if}
 
 <style>
-  .key { flex: 0 1 24%; padding-left: 14px; min-width: 60px; }
-  .bytes { flex: 0 0 76px; text-align: right; font-size: var(--t-small); padding-right: var(--s3); }
-  .words { flex: 1 1 120px; padding-right: var(--s3); }
-  .detail { padding: var(--s1) var(--s4) var(--s2); border-top: 1px solid var(--line); background: var(--surface); overflow-wrap: anywhere; max-height: 40%; overflow: auto; flex: none; }
+  .key {
+    flex: 0 1 24%;
+    padding-left: 14px;
+    min-width: 60px;
+  }
+  .bytes {
+    flex: 0 0 76px;
+    text-align: right;
+    font-size: var(--t-small);
+    padding-right: var(--s3);
+  }
+  .words {
+    flex: 1 1 120px;
+    padding-right: var(--s3);
+  }
+  .detail {
+    padding: var(--s1) var(--s4) var(--s2);
+    border-top: 1px solid var(--line);
+    background: var(--surface);
+    overflow-wrap: anywhere;
+    max-height: 40%;
+    overflow: auto;
+    flex: none;
+  }
 </style>

@@ -32,21 +32,45 @@
   {#if answer.snap !== null}
     {@const snap = answer.snap}
     <dl class="kv" data-testid="snap-file">
-      <dt>{t.snapFacts.index}</dt><dd>{count(snap.index)}</dd>
-      <dt>{t.snapFacts.term}</dt><dd>{snap.term}</dd>
-      <dt>{t.snapFacts.voters}</dt><dd>{names(snap.voters)}</dd>
-      <dt>{t.snapFacts.learners}</dt><dd>{names(snap.learners)}</dd>
-      <dt>{t.snapFacts.crc}</dt><dd class="mono">{snap.crc}</dd>
-      <dt>{t.snapFacts.size}</dt><dd>{count(snap.bytes)} B</dd>
+      <dt>{t.snapFacts.index}</dt>
+      <dd>{count(snap.index)}</dd>
+      <dt>{t.snapFacts.term}</dt>
+      <dd>{snap.term}</dd>
+      <dt>{t.snapFacts.voters}</dt>
+      <dd>{names(snap.voters)}</dd>
+      <dt>{t.snapFacts.learners}</dt>
+      <dd>{names(snap.learners)}</dd>
+      <dt>{t.snapFacts.crc}</dt>
+      <dd class="mono">{snap.crc}</dd>
+      <dt>{t.snapFacts.size}</dt>
+      <dd>{count(snap.bytes)} B</dd>
     </dl>
-    <h2>{t.snapData} {#if snap.dataBytes > snap.data.length}<span class="faint small">{t.cut(snap.dataBytes)}</span>{/if}</h2>
+    <h2>
+      {t.snapData}
+      {#if snap.dataBytes > snap.data.length}<span class="faint small">{t.cut(snap.dataBytes)}</span>{/if}
+    </h2>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <pre class="scroll" tabindex="0" role="region" aria-label={t.snapData}>{prettyJson(snap.data) ?? snap.data}</pre>
   {/if}
 {/if}
 
 <style>
-  .kv { padding-top: var(--s2); }
-  h2 { padding: var(--s2) var(--s4) var(--s1); }
-  pre { flex: 1; min-height: 60px; margin: 0 var(--s4) var(--s3); padding: var(--s2) 10px; line-height: 17px; background: var(--sunken); border: 1px solid var(--line); border-radius: var(--radius); white-space: pre-wrap; overflow-wrap: anywhere; }
+  .kv {
+    padding-top: var(--s2);
+  }
+  h2 {
+    padding: var(--s2) var(--s4) var(--s1);
+  }
+  pre {
+    flex: 1;
+    min-height: 60px;
+    margin: 0 var(--s4) var(--s3);
+    padding: var(--s2) 10px;
+    line-height: 17px;
+    background: var(--sunken);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
+  }
 </style>

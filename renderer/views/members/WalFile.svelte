@@ -42,32 +42,95 @@
 {:else if rows.status !== "ready"}
   <Empty title={text.member.loading} />
 {:else}
-  <div class="columns micro faint" aria-hidden="true"><span class="offset">{t.walColumns.offset}</span><span class="type">{t.walColumns.type}</span><span class="chip">{t.walColumns.term}</span><span class="index">{t.walColumns.index}</span><span class="what">{t.walColumns.what}</span></div>
+  <div class="columns micro faint" aria-hidden="true">
+    <span class="offset">{t.walColumns.offset}</span><span class="type">{t.walColumns.type}</span><span class="chip">{t.walColumns.term}</span><span
+      class="index"
+    >
+      {t.walColumns.index}
+    </span><span class="what">{t.walColumns.what}</span>
+  </div>
   <PagedRows paged={rows} label={t.records} selected={chosen} testid="wal-rows" onchoose={(_, at) => (chosen = at)}>
     {#snippet row(one)}
       <span class="offset mono faint">{count(one.offset)}</span>
       <span class="type">{one.type}</span>
-      <span class="chip">{#if one.term > 0}<TermChip term={one.term} />{/if}</span>
+      <span class="chip">
+        {#if one.term > 0}<TermChip term={one.term} />{/if}
+      </span>
       <span class="index">{one.index > 0 ? count(one.index) : ""}</span>
-      <span class="what cut">{#if one.operation !== ""}<b class="strong">{one.operation}</b> {/if}<span class="mono muted">{one.words}</span></span>
+      <span class="what cut">
+        {#if one.operation !== ""}<b class="strong">{one.operation}</b>
+        {/if}<span class="mono muted">{one.words}</span>
+      </span>
     {/snippet}
   </PagedRows>
   {#if detail !== undefined}
-    <p class="detail small" data-testid="wal-detail"><b class="strong">{detail.type} {detail.operation}</b> <span class="mono">{detail.words}</span> <span class="faint">{t.pageAt(detail.offset)}, {count(detail.bytes)} B, {t.walColumns.crc} <span class="mono">{detail.crc}</span></span></p>
+    <p class="detail small" data-testid="wal-detail">
+      <b class="strong">{detail.type} {detail.operation}</b> <span class="mono">{detail.words}</span>
+      <span class="faint">{t.pageAt(detail.offset)}, {count(detail.bytes)} B, {t.walColumns.crc} <span class="mono">{detail.crc}</span></span>
+    </p>
   {/if}
   {#if damage === null && fileBytes > end}<p class="foot micro faint">{t.zeros(end, fileBytes)}</p>{/if}
 {/if}
 
 <style>
-  .head { display: flex; align-items: center; gap: var(--s2); height: 30px; padding: 0 var(--s2) 0 var(--s4); flex: none; }
-  .columns span { font-size: inherit; }
-  .columns { display: flex; align-items: center; height: 22px; padding-left: 2px; border-bottom: 1px solid var(--line); flex: none; }
-  .offset { flex: 0 0 84px; text-align: right; padding-right: var(--s3); font-size: 11px; }
-  .type { flex: 0 0 70px; font-size: var(--t-small); }
-  .chip { flex: 0 0 40px; }
-  .index { flex: 0 0 64px; text-align: right; padding-right: var(--s3); font-size: var(--t-small); }
-  .what b { margin-right: 6px; }
-  .what { flex: 1; font-size: var(--t-small); padding-right: var(--s3); }
-  .detail { padding: var(--s2) var(--s4); border-top: 1px solid var(--line-strong); background: var(--surface); overflow-wrap: anywhere; max-height: 35%; overflow: auto; flex: none; }
-  .foot { padding: var(--s1) var(--s4); border-top: 1px solid var(--line); flex: none; }
+  .head {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    height: 30px;
+    padding: 0 var(--s2) 0 var(--s4);
+    flex: none;
+  }
+  .columns span {
+    font-size: inherit;
+  }
+  .columns {
+    display: flex;
+    align-items: center;
+    height: 22px;
+    padding-left: 2px;
+    border-bottom: 1px solid var(--line);
+    flex: none;
+  }
+  .offset {
+    flex: 0 0 84px;
+    text-align: right;
+    padding-right: var(--s3);
+    font-size: 11px;
+  }
+  .type {
+    flex: 0 0 70px;
+    font-size: var(--t-small);
+  }
+  .chip {
+    flex: 0 0 40px;
+  }
+  .index {
+    flex: 0 0 64px;
+    text-align: right;
+    padding-right: var(--s3);
+    font-size: var(--t-small);
+  }
+  .what b {
+    margin-right: 6px;
+  }
+  .what {
+    flex: 1;
+    font-size: var(--t-small);
+    padding-right: var(--s3);
+  }
+  .detail {
+    padding: var(--s2) var(--s4);
+    border-top: 1px solid var(--line-strong);
+    background: var(--surface);
+    overflow-wrap: anywhere;
+    max-height: 35%;
+    overflow: auto;
+    flex: none;
+  }
+  .foot {
+    padding: var(--s1) var(--s4);
+    border-top: 1px solid var(--line);
+    flex: none;
+  }
 </style>

@@ -34,13 +34,20 @@
       void snapshots.compare();
     }}
   >
-    <label>{t.from}
-      <select class="field" value={snapshots.from === null ? "-" : sideKey(snapshots.from)} onchange={(event) => pick("from", event.currentTarget.value)} data-testid="diff-from">
+    <label>
+      {t.from}
+      <select
+        class="field"
+        value={snapshots.from === null ? "-" : sideKey(snapshots.from)}
+        onchange={(event) => pick("from", event.currentTarget.value)}
+        data-testid="diff-from"
+      >
         {#if snapshots.from === null}<option value="-" disabled>{t.choose}</option>{/if}
         {#each files as file (sideKey(file))}<option value={sideKey(file)}>{file.host} {file.path}</option>{/each}
       </select>
     </label>
-    <label>{t.to}
+    <label>
+      {t.to}
       <select class="field" value={sideKey(snapshots.to)} onchange={(event) => pick("to", event.currentTarget.value)} data-testid="diff-to">
         <option value="">{t.live}</option>
         {#each files as file (sideKey(file))}<option value={sideKey(file)}>{file.host} {file.path}</option>{/each}
@@ -58,7 +65,10 @@
     {@const diff = snapshots.diff}
     <div class="sum small" data-testid="diff-sum">
       {#each kinds as kind (kind)}
-        <button class="chip {tones[kind]}" aria-pressed={snapshots.kinds.includes(kind)} onclick={() => snapshots.toggle(kind)}>{count(diff[kind])} {t.kindNames[kind]}</button>
+        <button class="chip {tones[kind]}" aria-pressed={snapshots.kinds.includes(kind)} onclick={() => snapshots.toggle(kind)}>
+          {count(diff[kind])}
+          {t.kindNames[kind]}
+        </button>
       {/each}
       <span class="muted nowrap">{t.same(diff.same)}</span>
       <span class="grow"></span>
@@ -72,7 +82,11 @@
     {:else if rows.status === "ready" && rows.total === 0}
       <p class="note muted small">{t.nothingOfKind}</p>
     {:else}
-      <div class="head micro faint" aria-hidden="true"><span class="kind">{t.diffColumns.kind}</span><span class="key">{t.diffColumns.key}</span><span class="n">{t.diffColumns.from}</span><span class="n">{t.diffColumns.to}</span><span class="size">{t.diffColumns.size}</span></div>
+      <div class="head micro faint" aria-hidden="true">
+        <span class="kind">{t.diffColumns.kind}</span><span class="key">{t.diffColumns.key}</span><span class="n">{t.diffColumns.from}</span><span class="n">
+          {t.diffColumns.to}
+        </span><span class="size">{t.diffColumns.size}</span>
+      </div>
       <PagedRows paged={rows} label={t.differences} {selected} testid="diff-list" onchoose={(row) => (screen.selection = { kind: "difference", diff, row })}>
         {#snippet row(item)}
           <span class="kind {tones[item.kind]}">{t.kindNames[item.kind]}</span>
@@ -87,19 +101,95 @@
 </div>
 
 <style>
-  .compare { display: flex; flex-direction: column; min-height: 0; min-width: 0; border-top: 1px solid var(--line-strong); background: var(--surface); }
-  .bar { display: flex; align-items: center; gap: var(--s2) var(--s3); padding: var(--s2) var(--s4); flex: none; min-width: 0; }
-  label { display: flex; align-items: center; gap: var(--s2); font-size: var(--t-small); color: var(--ink-2); min-width: 0; flex: 1 1 0; }
-  select { flex: 1; min-width: 0; color: var(--ink); }
-  .note { padding: var(--s1) var(--s4) var(--s2); }
-  .sum { display: flex; align-items: center; gap: var(--s2); padding: 0 var(--s4) var(--s2); min-width: 0; flex: none; }
-  .chip { height: 22px; padding: 0 8px; border-radius: 11px; border: 1px solid currentColor; font-weight: 500; white-space: nowrap; }
-  .chip[aria-pressed="false"] { border-style: dashed; text-decoration: line-through; color: var(--ink-3); }
-  .chip:focus-visible { border-radius: 11px; }
-  .head { display: flex; align-items: center; height: 22px; padding-left: 2px; overflow: hidden; scrollbar-gutter: stable; scrollbar-width: thin; border-bottom: 1px solid var(--line); flex: none; }
-  .head span { font-size: inherit; }
-  .kind { flex: 0 0 84px; padding-left: 14px; font-size: var(--t-small); }
-  .key { flex: 1; min-width: 80px; }
-  .n { flex: 0 0 72px; text-align: right; font-size: var(--t-small); }
-  .size { flex: 0 0 132px; text-align: right; padding: 0 var(--s3); font-size: var(--t-small); }
+  .compare {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+    border-top: 1px solid var(--line-strong);
+    background: var(--surface);
+  }
+  .bar {
+    display: flex;
+    align-items: center;
+    gap: var(--s2) var(--s3);
+    padding: var(--s2) var(--s4);
+    flex: none;
+    min-width: 0;
+  }
+  label {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    font-size: var(--t-small);
+    color: var(--ink-2);
+    min-width: 0;
+    flex: 1 1 0;
+  }
+  select {
+    flex: 1;
+    min-width: 0;
+    color: var(--ink);
+  }
+  .note {
+    padding: var(--s1) var(--s4) var(--s2);
+  }
+  .sum {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: 0 var(--s4) var(--s2);
+    min-width: 0;
+    flex: none;
+  }
+  .chip {
+    height: 22px;
+    padding: 0 8px;
+    border-radius: 11px;
+    border: 1px solid currentColor;
+    font-weight: 500;
+    white-space: nowrap;
+  }
+  .chip[aria-pressed="false"] {
+    border-style: dashed;
+    text-decoration: line-through;
+    color: var(--ink-3);
+  }
+  .chip:focus-visible {
+    border-radius: 11px;
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    height: 22px;
+    padding-left: 2px;
+    overflow: hidden;
+    scrollbar-gutter: stable;
+    scrollbar-width: thin;
+    border-bottom: 1px solid var(--line);
+    flex: none;
+  }
+  .head span {
+    font-size: inherit;
+  }
+  .kind {
+    flex: 0 0 84px;
+    padding-left: 14px;
+    font-size: var(--t-small);
+  }
+  .key {
+    flex: 1;
+    min-width: 80px;
+  }
+  .n {
+    flex: 0 0 72px;
+    text-align: right;
+    font-size: var(--t-small);
+  }
+  .size {
+    flex: 0 0 132px;
+    text-align: right;
+    padding: 0 var(--s3);
+    font-size: var(--t-small);
+  }
 </style>

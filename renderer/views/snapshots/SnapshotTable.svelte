@@ -14,10 +14,19 @@
 
 <div class="table">
   <div class="head micro faint" aria-hidden="true">
-    <span class="host">{t.columns.host}</span><span class="file">{t.columns.file}</span><span class="n">{t.columns.revision}</span><span class="n">{t.columns.keys}</span><span class="n">{t.columns.size}</span>
+    <span class="host">{t.columns.host}</span><span class="file">{t.columns.file}</span><span class="n">{t.columns.revision}</span><span class="n">
+      {t.columns.keys}
+    </span><span class="n">{t.columns.size}</span>
     <span class="hash">{t.columns.hash}</span><span class="state">{t.columns.state}</span><span class="age">{t.columns.age}</span>
   </div>
-  <VirtualList items={snapshots.shown} keyOf={sideKey} label={t.list} {selected} testid="snapshot-list" onchoose={({ host, path }) => (screen.selection = { kind: "snapshot", host, path })}>
+  <VirtualList
+    items={snapshots.shown}
+    keyOf={sideKey}
+    label={t.list}
+    {selected}
+    testid="snapshot-list"
+    onchoose={({ host, path }) => (screen.selection = { kind: "snapshot", host, path })}
+  >
     {#snippet row(item)}
       <span class="host strong">{item.host}</span>
       <span class="file mono cut" title={item.path}>{item.path}</span>
@@ -32,13 +41,54 @@
 </div>
 
 <style>
-  .table { display: flex; flex-direction: column; min-height: 0; min-width: 0; }
-  .head { display: flex; align-items: center; height: 26px; padding-left: 2px; overflow: hidden; scrollbar-gutter: stable; scrollbar-width: thin; border-bottom: 1px solid var(--line); border-top: 1px solid var(--line); flex: none; }
-  .host { flex: 0 0 48px; padding-left: 14px; }
-  .file { flex: 1; min-width: 90px; padding-left: var(--s2); }
-  .n { flex: 0 0 68px; text-align: right; font-size: var(--t-small); }
-  .hash { flex: 0 0 84px; padding-left: var(--s3); }
-  .state { flex: 0 0 92px; padding-left: var(--s2); }
-  .age { flex: 0 0 62px; text-align: right; padding-right: var(--s3); font-size: 11px; }
-  .head .n, .head .age { font-size: inherit; }
+  .table {
+    display: flex;
+    flex-direction: column;
+    min-height: 0;
+    min-width: 0;
+  }
+  .head {
+    display: flex;
+    align-items: center;
+    height: 26px;
+    padding-left: 2px;
+    overflow: hidden;
+    scrollbar-gutter: stable;
+    scrollbar-width: thin;
+    border-bottom: 1px solid var(--line);
+    border-top: 1px solid var(--line);
+    flex: none;
+  }
+  .host {
+    flex: 0 0 48px;
+    padding-left: 14px;
+  }
+  .file {
+    flex: 1;
+    min-width: 90px;
+    padding-left: var(--s2);
+  }
+  .n {
+    flex: 0 0 68px;
+    text-align: right;
+    font-size: var(--t-small);
+  }
+  .hash {
+    flex: 0 0 84px;
+    padding-left: var(--s3);
+  }
+  .state {
+    flex: 0 0 92px;
+    padding-left: var(--s2);
+  }
+  .age {
+    flex: 0 0 62px;
+    text-align: right;
+    padding-right: var(--s3);
+    font-size: 11px;
+  }
+  .head .n,
+  .head .age {
+    font-size: inherit;
+  }
 </style>

@@ -26,10 +26,16 @@
     {#if snapshots.searched}<span class="count">{t.count(snapshots.shown.length)}</span>{/if}
     <span class="grow"></span>
     <button class="btn" aria-pressed={snapshots.own} data-testid="snapshots-own" onclick={() => (snapshots.own = !snapshots.own)}>{t.own}</button>
-    <button class="btn" disabled={saveSnapshotAction().blocked !== ""} data-testid="snapshot-save" onclick={() => saveSnapshotAction().run()}><Icon name="snapshot" size={14} />{t.save}</button>
+    <button class="btn" disabled={saveSnapshotAction().blocked !== ""} data-testid="snapshot-save" onclick={() => saveSnapshotAction().run()}>
+      <Icon name="snapshot" size={14} />{t.save}
+    </button>
   </div>
   {#if snapshots.failure !== ""}
-    <div class="failed" role="alert"><span class="bad small"><b class="strong">{t.failed}</b> {snapshots.failure}</span><button class="btn" onclick={() => void snapshots.load()}>{text.keys.again}</button></div>
+    <div class="failed" role="alert">
+      <span class="bad small"><b class="strong">{t.failed}</b> {snapshots.failure}</span><button class="btn" onclick={() => void snapshots.load()}>
+        {text.keys.again}
+      </button>
+    </div>
   {/if}
   {#if lab.state === null}
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
@@ -46,8 +52,24 @@
 </section>
 
 <style>
-  .panes { flex: 1; min-height: 0; display: grid; grid-template-rows: minmax(96px, 2fr) minmax(120px, 3fr); }
-  .panes.past { grid-template-rows: minmax(0, 1fr) auto; }
-  .note { padding: var(--s2) var(--s4); border-top: 1px solid var(--line); }
-  .failed { display: flex; align-items: center; gap: var(--s2); padding: var(--s2) var(--s4); background: var(--bad-soft); }
+  .panes {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template-rows: minmax(96px, 2fr) minmax(120px, 3fr);
+  }
+  .panes.past {
+    grid-template-rows: minmax(0, 1fr) auto;
+  }
+  .note {
+    padding: var(--s2) var(--s4);
+    border-top: 1px solid var(--line);
+  }
+  .failed {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: var(--s2) var(--s4);
+    background: var(--bad-soft);
+  }
 </style>

@@ -22,7 +22,10 @@
   const shown = $derived.by(() => {
     const wanted = words.toLowerCase();
     return events
-      .filter((event) => (host === "*" || event.host === host) && !hidden.has(event.kind) && (wanted === "" || `${event.host} ${event.text}`.toLowerCase().includes(wanted)))
+      .filter(
+        (event) =>
+          (host === "*" || event.host === host) && !hidden.has(event.kind) && (wanted === "" || `${event.host} ${event.text}`.toLowerCase().includes(wanted)),
+      )
       .reverse();
   });
   const hosts = $derived(lab.members.map((member) => member.host));
@@ -67,11 +70,21 @@
       <span class="when"></span>
       {#each hosts as one (one)}<span class="lane">{one}</span>{/each}
     </div>
-    <VirtualList items={shown} keyOf={(event) => event.id} label={text.views.timeline} {selected} anchorTop testid="event-list" onchoose={(event) => (screen.selection = { kind: "event", event })}>
+    <VirtualList
+      items={shown}
+      keyOf={(event) => event.id}
+      label={text.views.timeline}
+      {selected}
+      anchorTop
+      testid="event-list"
+      onchoose={(event) => (screen.selection = { kind: "event", event })}
+    >
       {#snippet row(event)}
         <span class="when mono faint">{clockMs(event.at)}</span>
         {#each hosts as one (one)}
-          <span class="lane">{#if one === event.host}<span class="mark {event.tone}"><Icon name={event.kind} size={14} /></span>{/if}</span>
+          <span class="lane">
+            {#if one === event.host}<span class="mark {event.tone}"><Icon name={event.kind} size={14} /></span>{/if}
+          </span>
         {/each}
         <span class="unseen">{event.host === "" ? t.lab : event.host}</span>
         <span class="words cut {event.tone}" class:strong={event.kind === "leader"} title={event.text}>{lab.named(event.text)}</span>
@@ -82,19 +95,98 @@
 </section>
 
 <style>
-  .field { width: 200px; flex: 0 1 200px; }
-  .kinds { display: flex; flex-wrap: wrap; gap: 2px var(--s1); padding: 0 var(--s4) var(--s2); flex: none; }
-  .chip { display: inline-flex; align-items: center; gap: 5px; height: 24px; padding: 0 8px; border-radius: 12px; font-size: var(--t-small); color: var(--ink-2); border: 1px solid var(--line-strong); background: var(--raised); }
-  .chip:hover { background: var(--hover); }
-  .chip[aria-pressed="false"] { background: none; border-style: dashed; color: var(--ink-3); text-decoration: line-through; }
-  .chip:focus-visible { border-radius: 12px; }
-  .heads { display: flex; align-items: center; height: 22px; padding-left: 2px; border-bottom: 1px solid var(--line); flex: none; }
-  .when { flex: 0 0 118px; padding-left: 14px; font-size: 11px; }
-  .lane { flex: 0 0 30px; align-self: stretch; display: grid; place-items: center; position: relative; }
-  .lane::before { content: ""; position: absolute; left: 50%; top: 0; bottom: 0; width: 1px; background: var(--line); }
-  .heads .lane::before { display: none; }
-  .mark { position: relative; display: grid; place-items: center; width: 22px; height: 22px; border-radius: 50%; background: var(--ground); border: 1px solid var(--line-strong); }
-  .mark.bad { border-color: var(--bad); } .mark.warn { border-color: var(--warn); } .mark.good { border-color: var(--good); }
-  .words { flex: 1; padding: 0 var(--s3); font-size: var(--t-small); }
-  :global(.row) > :global(.term) { margin-right: var(--s3); }
+  .field {
+    width: 200px;
+    flex: 0 1 200px;
+  }
+  .kinds {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 2px var(--s1);
+    padding: 0 var(--s4) var(--s2);
+    flex: none;
+  }
+  .chip {
+    display: inline-flex;
+    align-items: center;
+    gap: 5px;
+    height: 24px;
+    padding: 0 8px;
+    border-radius: 12px;
+    font-size: var(--t-small);
+    color: var(--ink-2);
+    border: 1px solid var(--line-strong);
+    background: var(--raised);
+  }
+  .chip:hover {
+    background: var(--hover);
+  }
+  .chip[aria-pressed="false"] {
+    background: none;
+    border-style: dashed;
+    color: var(--ink-3);
+    text-decoration: line-through;
+  }
+  .chip:focus-visible {
+    border-radius: 12px;
+  }
+  .heads {
+    display: flex;
+    align-items: center;
+    height: 22px;
+    padding-left: 2px;
+    border-bottom: 1px solid var(--line);
+    flex: none;
+  }
+  .when {
+    flex: 0 0 118px;
+    padding-left: 14px;
+    font-size: 11px;
+  }
+  .lane {
+    flex: 0 0 30px;
+    align-self: stretch;
+    display: grid;
+    place-items: center;
+    position: relative;
+  }
+  .lane::before {
+    content: "";
+    position: absolute;
+    left: 50%;
+    top: 0;
+    bottom: 0;
+    width: 1px;
+    background: var(--line);
+  }
+  .heads .lane::before {
+    display: none;
+  }
+  .mark {
+    position: relative;
+    display: grid;
+    place-items: center;
+    width: 22px;
+    height: 22px;
+    border-radius: 50%;
+    background: var(--ground);
+    border: 1px solid var(--line-strong);
+  }
+  .mark.bad {
+    border-color: var(--bad);
+  }
+  .mark.warn {
+    border-color: var(--warn);
+  }
+  .mark.good {
+    border-color: var(--good);
+  }
+  .words {
+    flex: 1;
+    padding: 0 var(--s3);
+    font-size: var(--t-small);
+  }
+  :global(.row) > :global(.term) {
+    margin-right: var(--s3);
+  }
 </style>

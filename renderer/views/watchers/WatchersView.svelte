@@ -30,6 +30,15 @@
 </section>
 
 <style>
-  .note { padding: var(--s2) var(--s4); border-top: 1px solid var(--line); flex: none; }
-  .panes { flex: 1; min-height: 0; display: grid; grid-template-rows: minmax(0, 1fr) minmax(0, 1fr); }
+  .note {
+    padding: var(--s2) var(--s4);
+    border-top: 1px solid var(--line);
+    flex: none;
+  }
+  .panes {
+    flex: 1;
+    min-height: 0;
+    display: grid;
+    grid-template-rows: minmax(0, 1fr) minmax(0, 1fr);
+  }
 </style>
