@@ -4,9 +4,8 @@ import type { CommandName, Commands } from "./contract/protocol.ts";
 import type { DrillCommands } from "./contract/drills.ts";
 import type { LabsCommands } from "./contract/labs.ts";
 import { UnitError } from "../hosts/shell/world.ts";
-import type { LabHostMachine } from "../hosts/lab-host.ts";
 import type { DataDir } from "./disk/data-dir.ts";
-import type { LabFaults, Note } from "./faults/lab-faults.ts";
+import type { LabFaults } from "./faults/lab-faults.ts";
 import type { Mail } from "./faults/mail.ts";
 import type { Keys } from "./keys/keys.ts";
 import type { LabTerminals } from "./lab-terminals.ts";
@@ -14,6 +13,7 @@ import { configurationOf } from "./member-page/configuration.ts";
 import type { MemberLogs } from "./member-page/member-logs.ts";
 import type { Lookouts } from "./observed/lookouts.ts";
 import type { Observation } from "./observed/observation.ts";
+import type { LabHosts } from "./opening/lab-hosts.ts";
 import type { PastKeys } from "./recording/past-keys.ts";
 import { certificateMap } from "./registry/certificate-map.ts";
 import type { Registry } from "./registry/registry.ts";
@@ -21,7 +21,8 @@ import { receivePart } from "./snapshots/receive-file.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
 
 /** What commands are carried out on: the parts of a lab that they ask. */
-export interface CommandedLab {
+export interface CommandedParts {
+  readonly hosts: LabHosts;
   readonly seen: Observation;
   readonly faults: LabFaults;
   readonly mail: Mail;
@@ -33,15 +34,11 @@ export interface CommandedLab {
   readonly lookouts: Lookouts;
   readonly registry: Registry;
   readonly terminals: LabTerminals;
-  /** A line for the timeline. */
-  note(event: Note): void;
-  /** @throws CommandError "unknown-host" */
-  machine(name: string): LabHostMachine;
 }
 
 /** `window.keep` is done by whoever carries the contract. */
 type OwnCommand = Exclude<CommandName, keyof LabsCommands | keyof DrillCommands | "window.keep">;
-type Handlers = { readonly [K in OwnCommand]: (lab: CommandedLab, args: Commands[K]["args"]) => Commands[K]["reply"] | Promise<Commands[K]["reply"]> };
+type Handlers = { readonly [K in OwnCommand]: (lab: CommandedParts, args: Commands[K]["args"]) => Commands[K]["reply"] | Promise<Commands[K]["reply"]> };
 
 const done = (_: unknown): null => null;
 
@@ -49,11 +46,11 @@ const handlers: Handlers = {
   "member.kill": (lab, { host }) => done(lab.faults.kill(host)),
   "member.pause": (lab, { host }) => done(lab.faults.pause(host)),
   "member.resume": (lab, { host }) => done(lab.faults.resume(host)),
-  "member.stop": async (lab, { host }) => done(await lab.machine(host).stopMember()),
+  "member.stop": async (lab, { host }) => done(await lab.hosts.machine(host).stopMember()),
   // a member without a quorum takes long to be ready; the window sees by itself when it is
-  "member.start": (lab, { host }) => begun(lab, host, "the start of etcd has failed", lab.machine(host).startMember()),
-  "member.restart": (lab, { host }) => begun(lab, host, "the restart of etcd has failed", lab.machine(host).restartMember()),
-  "part.turn": (lab, { host, part, on }) => begun(lab, host, `the ${on ? "start" : "stop"} of ${part} has failed`, lab.machine(host).turnPart(part, on)),
+  "member.start": (lab, { host }) => begun(lab, host, "the start of etcd has failed", lab.hosts.machine(host).startMember()),
+  "member.restart": (lab, { host }) => begun(lab, host, "the restart of etcd has failed", lab.hosts.machine(host).restartMember()),
+  "part.turn": (lab, { host, part, on }) => begun(lab, host, `the ${on ? "start" : "stop"} of ${part} has failed`, lab.hosts.machine(host).turnPart(part, on)),
   "fault.part": (lab, { host, part }) => lab.faults.misconfigure(host, part),
   "fault.link": (lab, { from, to, kind, amount }) => lab.faults.link(from, to, kind, amount),
   "fault.disk": (lab, { host, kind, amount }) => lab.faults.disk(host, kind, amount),
@@ -78,26 +75,26 @@ const handlers: Handlers = {
   "snapshots.list": (lab) => lab.snapshots.list(),
   "snapshots.inspect": (lab, side) => lab.snapshots.inspect(side),
   "snapshots.save": (lab, side) => lab.snapshots.save(side),
-  "snapshots.receive": async (lab, part) => done(await receivePart(lab.machine(part.host).files, part)),
+  "snapshots.receive": async (lab, part) => done(await receivePart(lab.hosts.machine(part.host).files, part)),
   "snapshots.restore": (lab, side) => lab.snapshots.restore(side),
   "snapshots.diff": (lab, { from, to }) => lab.snapshots.diff(from, to),
   "snapshots.rows": (lab, args) => lab.snapshots.rows(args),
   "snapshots.values": (lab, args) => lab.snapshots.values(args),
-  "disk.files": (lab, { host }) => lab.disk.files(lab.machine(host)),
-  "disk.wal": (lab, args) => lab.disk.walPage(lab.machine(args.host), args),
-  "disk.snap": (lab, args) => lab.disk.snap(lab.machine(args.host), args),
-  "disk.database": (lab, args) => lab.disk.database(lab.machine(args.host), args),
-  "disk.pages": (lab, args) => lab.disk.pages(lab.machine(args.host), args),
-  "disk.page": (lab, args) => lab.disk.page(lab.machine(args.host), args),
-  "disk.pairs": (lab, args) => lab.disk.pairs(lab.machine(args.host), args),
-  "member.configuration": (lab, { host }) => configurationOf(lab.machine(host)),
-  "member.samples": (lab, { host }) => ({ samples: lab.seen.metersOf(lab.machine(host).name).list() }),
-  "member.log": (lab, { host, limit }) => lab.logs.newest(lab.machine(host), limit),
-  "view.look": (lab, { viewer, topic, host, on }) => done(lab.lookouts.set(viewer, topic, topic === "journal" ? lab.machine(host).name : "", on)),
+  "disk.files": (lab, { host }) => lab.disk.files(lab.hosts.machine(host)),
+  "disk.wal": (lab, args) => lab.disk.walPage(lab.hosts.machine(args.host), args),
+  "disk.snap": (lab, args) => lab.disk.snap(lab.hosts.machine(args.host), args),
+  "disk.database": (lab, args) => lab.disk.database(lab.hosts.machine(args.host), args),
+  "disk.pages": (lab, args) => lab.disk.pages(lab.hosts.machine(args.host), args),
+  "disk.page": (lab, args) => lab.disk.page(lab.hosts.machine(args.host), args),
+  "disk.pairs": (lab, args) => lab.disk.pairs(lab.hosts.machine(args.host), args),
+  "member.configuration": (lab, { host }) => configurationOf(lab.hosts.machine(host)),
+  "member.samples": (lab, { host }) => ({ samples: lab.seen.metersOf(lab.hosts.machine(host).name).list() }),
+  "member.log": (lab, { host, limit }) => lab.logs.newest(lab.hosts.machine(host), limit),
+  "view.look": (lab, { viewer, topic, host, on }) => done(lab.lookouts.set(viewer, topic, topic === "journal" ? lab.hosts.machine(host).name : "", on)),
   "kubernetes.resources": (lab, args) => lab.registry.objects.resources(args),
   "kubernetes.objects": (lab, args) => lab.registry.objects.objects(args),
   "kubernetes.object": (lab, args) => lab.registry.objects.object(args),
-  "kubernetes.certificates": (lab, { host }) => ({ certificates: certificateMap(lab.machine(host).files) }),
+  "kubernetes.certificates": (lab, { host }) => ({ certificates: certificateMap(lab.hosts.machine(host).files) }),
   "kubernetes.trace": (lab) => lab.registry.trace(),
   "kubernetes.follow": (lab, args) => lab.registry.follow(args),
   "lease.revoke": async (lab, { lease }) => done(await lab.keys.revokeLease(lease)),
@@ -108,7 +105,7 @@ const handlers: Handlers = {
   "recording.keys.read": (lab, args) => lab.pastKeys.read(args),
   "recording.span": (lab) => lab.seen.recorder.span(),
   "recording.read": async (lab, { segment }) => ({ packed: (await lab.seen.recorder.read(segment)).toString("base64") }),
-  "terminal.open": (lab, { host, columns, rows }) => ({ id: lab.terminals.openOn(lab.machine(host), columns, rows) }),
+  "terminal.open": (lab, { host, columns, rows }) => ({ id: lab.terminals.openOn(lab.hosts.machine(host), columns, rows) }),
   "terminal.attach": (lab, { id, columns, rows }) => ({ replay: lab.terminals.attach(id, columns, rows) }),
   "terminal.input": (lab, { id, data }) => done(lab.terminals.input(id, data)),
   "terminal.resize": (lab, { id, columns, rows }) => done(lab.terminals.resize(id, columns, rows)),
@@ -116,13 +113,13 @@ const handlers: Handlers = {
 };
 
 /** Answers at once. A failure that comes later than the answer stands in the timeline. */
-async function begun(lab: CommandedLab, host: string, otherwise: string, work: Promise<void>): Promise<null> {
-  const { files } = lab.machine(host);
+async function begun(lab: CommandedParts, host: string, otherwise: string, work: Promise<void>): Promise<null> {
+  const { files } = lab.hosts.machine(host);
   const soon = new Promise<void>((resolve) => setTimeout(resolve, 300).unref());
   await Promise.race([work, soon]);
   work.catch((error: Error) => {
     const why = files.shownText(error.message).split("\n")[0]!;
-    lab.note({ host, kind: "service", text: `${otherwise}: ${why}`, tone: "bad" });
+    lab.seen.note({ host, kind: "service", text: `${otherwise}: ${why}`, tone: "bad" });
   });
   return null;
 }
@@ -132,11 +129,11 @@ function isOwn(name: CommandName): name is OwnCommand {
 }
 
 /** @throws CommandError */
-export async function executeCommand(lab: CommandedLab, name: CommandName, args: unknown): Promise<unknown> {
+export async function executeCommand(lab: CommandedParts, name: CommandName, args: unknown): Promise<unknown> {
   if (name.startsWith("drill")) throw new CommandError("no-drills", "this lab stands alone: there are no drills here");
   if (!isOwn(name)) throw new CommandError("no-library", "this lab stands alone: there is no library of labs here");
   try {
-    return await (handlers[name] as (lab: CommandedLab, args: unknown) => unknown)(lab, args);
+    return await (handlers[name] as (lab: CommandedParts, args: unknown) => unknown)(lab, args);
   } catch (error) {
     if (error instanceof UnitError) throw new CommandError("failed", error.message.split("\n")[0]!, { cause: error });
     throw error;

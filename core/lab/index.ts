@@ -1,5 +1,6 @@
 /** The lab, for whoever carries it: the command line program, Electron's main process, tests. */
-export { createLab, Lab, type LabOptions } from "./lab.ts";
+export { createLab, Lab } from "./lab.ts";
+export type { LabOptions } from "./opening/lab-options.ts";
 export type { PublishedPort } from "./published-ports.ts";
 export { openRecordingFile } from "./recording/recording-host.ts";
 export { LabFolderError } from "./library/lab-file.ts";

@@ -9,7 +9,6 @@ import type { Clock } from "../ground/platform/clock.ts";
 import { nodeClock } from "../ground/platform/node/clock.ts";
 import { HOST_ADDRESSES } from "../ground/probe/channel.ts";
 import { WATCHING_EVERY_MS } from "./contract/recording.ts";
-import { executeCommand } from "./commands.ts";
 import { reduce } from "./contract/reduce.ts";
 import type { LabState } from "./contract/state.ts";
 import { runScript } from "../hosts/shell/script-runner.ts";
@@ -135,7 +134,7 @@ describe("a lab", () => {
     );
     expect(await said("hostname", "m3")).toBe("lab: m3 is switched off; fault undo off:m3 switches it on\n");
     expect(lab.machine("m3").processes()).toEqual([]);
-    await expect(executeCommand(lab, "member.start", { host: "m3" })).rejects.toThrow("m3 is switched off");
+    await expect(lab.execute("member.start", { host: "m3" })).rejects.toThrow("m3 is switched off");
     lab.faults.heal();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
     expect(await said("ssh m3 hostname")).toBe("m3\n");

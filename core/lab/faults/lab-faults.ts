@@ -4,6 +4,7 @@
  */
 import type { BitPlace, FaultDesk } from "../../hosts/shell/world.ts";
 import type { ChangeFeed } from "../observed/change-feed.ts";
+import type { Note } from "../observed/observation.ts";
 import { CommandError } from "../contract/host.ts";
 import { isHard } from "../contract/hard-faults.ts";
 import { type DiskFaultKind, diskFaults, type FileFaultKind, hostFaults, isHostFault } from "../contract/host-faults/index.ts";
@@ -16,14 +17,11 @@ import { type LabHostMachine, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts"
 import type { Mail } from "./mail.ts";
 import type { PartName } from "../contract/parts.ts";
 
-/** What happened, for the timeline. */
-export type Note = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> & Partial<Pick<TimelineEvent, "what" | "peer">>;
-
 export interface FaultParts {
   readonly folder: string;
   readonly names: readonly string[];
   readonly now: () => number;
-  hosts(): readonly LabHostMachine[];
+  readonly hosts: readonly LabHostMachine[];
   /** @throws CommandError where no host has this name */
   machine(host: string): LabHostMachine;
   readonly mail: Mail;
@@ -260,20 +258,10 @@ export class LabFaults implements FaultDesk {
 
   /** Every member is told all that is in force for it. */
   tell(): void {
-    const ids = new Map(
-      this.parts
-        .hosts()
-        .filter((host) => host.member.id !== "")
-        .map((host) => [host.name, host.member.id]),
-    );
-    const deaf = new Set(
-      this.parts
-        .hosts()
-        .filter((host) => !host.member.hears)
-        .map((host) => host.name),
-    );
-    for (const host of this.parts.hosts()) {
-      host.cuts.set(this.parts.hosts().flatMap(({ name, address }) => (this.board.isCut(host.name, name) ? [address] : [])));
+    const ids = new Map(this.parts.hosts.filter((host) => host.member.id !== "").map((host) => [host.name, host.member.id]));
+    const deaf = new Set(this.parts.hosts.filter((host) => !host.member.hears).map((host) => host.name));
+    for (const host of this.parts.hosts) {
+      host.cuts.set(this.parts.hosts.flatMap(({ name, address }) => (this.board.isCut(host.name, name) ? [address] : [])));
       host.member.send({ type: "faults", faults: this.board.membersFaults(host.name, ids, deaf) });
       host.member.send({ type: "watch", level: this.parts.feed.watched ? "on" : "off" });
     }

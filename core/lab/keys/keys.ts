@@ -25,15 +25,10 @@ export class Keys {
   private readonly channel: Channel;
   private client: Client;
   private as: User | undefined;
+  private userChanged: (() => void) | undefined;
 
-  /**
-   * @param hosts a channel to each; called once
-   * @param onUser somebody else reads from now on
-   */
-  constructor(
-    hosts: readonly ((options: ChannelOptions) => MemberChannel)[],
-    private readonly onUser?: () => void,
-  ) {
+  /** @param hosts a channel to each; called once */
+  constructor(hosts: readonly ((options: ChannelOptions) => MemberChannel)[]) {
     this.channel = new ServingChannel(hosts.map((open) => open(CHANNEL)));
     this.client = new Client(this.channel);
   }
@@ -60,7 +55,12 @@ export class Keys {
   assume(user: User | undefined): void {
     this.client = new Client(user === undefined ? this.channel : new SignedInChannel(this.channel, user));
     this.as = user;
-    this.onUser?.();
+    this.userChanged?.();
+  }
+
+  /** @param listener told when somebody else reads from now on */
+  onUser(listener: () => void): void {
+    this.userChanged = listener;
   }
 
   /** @param id hex. @throws CommandError */

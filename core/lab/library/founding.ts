@@ -19,7 +19,7 @@ export interface FoundingOptions {
   readonly voters: readonly LabHostMachine[];
   readonly learners: readonly LabHostMachine[];
   readonly auth: boolean;
-  readonly world: () => ShellWorld;
+  readonly world: ShellWorld;
   readonly client: () => Client;
   readonly clock: Clock;
   readonly note: (host: string, text: string, tone: "plain" | "good" | "warn") => void;
@@ -121,7 +121,7 @@ export class Founding {
       });
       const terminal = new CapturingTerminal();
       const script = `C=/etc/kubernetes/kubeadm-config.yaml; printf %s '${config.join("---\n")}' > $C && ${steps.join(" && ")}`;
-      if (!this.over && (await runScript(script, { world: world(), host, terminal, inner: true }, this.abort.signal)) !== 0)
+      if (!this.over && (await runScript(script, { world: world, host, terminal, inner: true }, this.abort.signal)) !== 0)
         throw new Error(terminal.stderr.toString().split("\n")[0]);
     }
   }

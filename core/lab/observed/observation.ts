@@ -2,13 +2,21 @@
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { MetersRecord } from "../../ground/probe/records.ts";
 import { type Answers, SAMPLES_RECORDED, WAYS_RECORDED } from "../contract/recording.ts";
-import type { LabState } from "../contract/state.ts";
+import type { LabState, TimelineEvent } from "../contract/state.ts";
 import { MeterHistory } from "../member-page/meter-history.ts";
 import { deflateQuickly } from "../recording/deflate.ts";
 import { Recorder } from "../recording/recorder.ts";
 import { ChangeFeed } from "./change-feed.ts";
 import { RequestWays } from "./request-ways.ts";
 import { type LabNames, Timeline } from "./timeline.ts";
+
+/** What happened, for the timeline. */
+export type Note = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> & Partial<Pick<TimelineEvent, "what" | "peer">>;
+
+interface KnownHosts extends LabNames {
+  /** the term of that host's member; 0: it has none, or there is no such host */
+  termOn(host: string): number;
+}
 
 export class Observation {
   readonly feed: ChangeFeed;
@@ -18,11 +26,19 @@ export class Observation {
   readonly recorder: Recorder;
   private readonly meters = new Map<string, MeterHistory>();
 
-  constructor(clock: Clock, begin: LabState, names: LabNames) {
+  constructor(
+    private readonly clock: Clock,
+    begin: LabState,
+    private readonly hosts: KnownHosts,
+  ) {
     this.feed = new ChangeFeed(clock, begin);
-    this.timeline = new Timeline(1, (event) => this.feed.event(event), names);
+    this.timeline = new Timeline(1, (event) => this.feed.event(event), hosts);
     this.recorder = new Recorder({ clock, state: () => this.feed.state, answers: () => this.answers(), deflate: deflateQuickly });
     this.feed.record((frame) => this.recorder.take(frame));
+  }
+
+  note(event: Note): void {
+    this.timeline.add({ at: this.clock.now(), term: this.hosts.termOn(event.host), what: "", peer: "", ...event });
   }
 
   metersOf(host: string): MeterHistory {

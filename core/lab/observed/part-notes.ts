@@ -2,7 +2,7 @@
 import type { RequestFact } from "../../ground/probe/apiserver-channel.ts";
 import { isPart, LEADS, PART_WORDS, type PartView } from "../contract/parts.ts";
 import type { ServiceView, TimelineEvent } from "../contract/state.ts";
-import type { Note } from "../faults/lab-faults.ts";
+import type { Note } from "./observation.ts";
 
 /** A unit that ended and waits to be started again is "activating". */
 const standing = (part: ServiceView | undefined): ServiceView["active"] =>

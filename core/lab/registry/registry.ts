@@ -7,7 +7,7 @@ import type { RequestWay } from "../contract/state.ts";
 import { Apiservers } from "./apiservers.ts";
 import { follow } from "./follow.ts";
 import { Objects } from "./objects.ts";
-import type { Note } from "../faults/lab-faults.ts";
+import type { Note } from "../observed/observation.ts";
 import { NodeNotes } from "../observed/part-notes.ts";
 
 /** News are gathered so long before windows are told. */

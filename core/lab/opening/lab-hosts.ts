@@ -1,23 +1,24 @@
 /** The hosts of a lab as they are before anything runs: with their files, certificates and units, at the addresses that the lab has now. */
 import { realpathSync } from "node:fs";
 import { join } from "node:path";
-import { configureNetwork } from "../hosts/kubelet/pod-network.ts";
-import { type HostAddress, hostAddresses } from "../hosts/addresses.ts";
-import { KubernetesPki } from "../hosts/apiserver/kubernetes-pki.ts";
-import type { HostTree } from "../hosts/files/host-tree.ts";
-import type { HostPlan } from "../hosts/host-files.ts";
-import { furnishKubeconfigs, furnishKubelet, furnishManifests } from "../hosts/kubelet/kubelet-files.ts";
-import { type HostPki, LabHostMachine } from "../hosts/lab-host.ts";
-import { LabPki } from "../hosts/member/lab-pki.ts";
-import type { SpawnMember } from "../hosts/member/member-process.ts";
-import type { ShellWorld } from "../hosts/shell/world.ts";
-import type { Clock } from "../ground/platform/clock.ts";
-import { statAt, unlessInTheWay } from "../ground/platform/node/in-the-way.ts";
-import type { ApiserverWord } from "../ground/probe/apiserver-channel.ts";
-import type { MemberWord } from "../ground/probe/channel.ts";
-import type { LabShape } from "./contract/labs.ts";
-import type { ProcessState } from "./contract/state.ts";
-import type { AddressMove } from "./library/address-move.ts";
+import { configureNetwork } from "../../hosts/kubelet/pod-network.ts";
+import { type HostAddress, hostAddresses, namesOf } from "../../hosts/addresses.ts";
+import { KubernetesPki } from "../../hosts/apiserver/kubernetes-pki.ts";
+import type { HostTree } from "../../hosts/files/host-tree.ts";
+import type { HostPlan } from "../../hosts/host-files.ts";
+import { furnishKubeconfigs, furnishKubelet, furnishManifests } from "../../hosts/kubelet/kubelet-files.ts";
+import { type HostPki, LabHostMachine } from "../../hosts/lab-host.ts";
+import { LabPki } from "../../hosts/member/lab-pki.ts";
+import type { SpawnMember } from "../../hosts/member/member-process.ts";
+import type { ShellWorld } from "../../hosts/shell/world.ts";
+import type { Clock } from "../../ground/platform/clock.ts";
+import { statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
+import type { ApiserverWord } from "../../ground/probe/apiserver-channel.ts";
+import type { MemberWord } from "../../ground/probe/channel.ts";
+import { CommandError } from "../contract/host.ts";
+import type { LabShape } from "../contract/labs.ts";
+import type { ProcessState } from "../contract/state.ts";
+import type { AddressMove } from "../library/address-move.ts";
 
 export interface HostsOptions {
   /** of the lab */
@@ -38,7 +39,7 @@ export interface HostsOptions {
   readonly etcdProgram: string;
   readonly kubeApiserverProgram?: string;
   readonly spawnMember: SpawnMember;
-  /** for the shells of the hosts, which are opened later */
+  /** for the shells of the hosts, which are opened after they have booted */
   readonly world: () => ShellWorld;
 }
 
@@ -50,8 +51,37 @@ export interface HostListener {
   processTurned(host: string, state: ProcessState, failure: string): void;
 }
 
-/** Nobody is told of anything before all hosts are there. */
-export function furnishHosts(options: HostsOptions, listener: HostListener): readonly LabHostMachine[] {
+export class LabHosts {
+  readonly all: readonly LabHostMachine[];
+  private readonly listeners: HostListener[] = [];
+
+  constructor(options: HostsOptions) {
+    this.all = furnishHosts(options, this.listeners);
+  }
+
+  listen(listener: HostListener): void {
+    this.listeners.push(listener);
+  }
+
+  /** @throws CommandError "unknown-host" */
+  machine(name: string): LabHostMachine {
+    const host = this.all.find((one) => one.name === name);
+    if (host === undefined) throw new CommandError("unknown-host", `no host is called ${name}`);
+    return host;
+  }
+
+  /** By any of its names or by its address, as somebody types it. */
+  called(name: string): LabHostMachine | undefined {
+    return this.all.find((host) => namesOf(host.name).includes(name) || host.address === name);
+  }
+
+  /** The name of the host whose member has this id now. */
+  ofMember(id: string): string | undefined {
+    return this.all.find((host) => host.member.id === id)?.name;
+  }
+}
+
+function furnishHosts(options: HostsOptions, listeners: readonly HostListener[]): readonly LabHostMachine[] {
   const { folder, shape, plan, original, move, clock, etcdProgram, kubeApiserverProgram, spawnMember, world } = options;
   const now = (): number => clock.now();
   const etcd = shape.tls ? LabPki.open(folder, now, shape.flavour) : undefined;
@@ -73,7 +103,6 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
     kubernetes: furnishKubernetes,
   };
   const roots = Object.fromEntries(plan.map(({ host }) => [host, join(realpathSync.native(folder), "hosts", host)]));
-  let whole = false;
   const hosts = plan.map((own): LabHostMachine => {
     const host: LabHostMachine = new LabHostMachine({
       folder,
@@ -86,12 +115,10 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
       etcdProgram,
       kubeApiserverProgram,
       spawnMember,
-      onWord: (word) => listener.word(own.host, word),
-      onApiserverWord: (word) => listener.apiserverWord(own.host, word),
-      onChange: () => {
-        if (whole) listener.changed(host);
-      },
-      onProcess: (state, failure) => listener.processTurned(own.host, state, failure),
+      onWord: (word) => listeners.forEach((listener) => listener.word(own.host, word)),
+      onApiserverWord: (word) => listeners.forEach((listener) => listener.apiserverWord(own.host, word)),
+      onChange: () => listeners.forEach((listener) => listener.changed(host)),
+      onProcess: (state, failure) => listeners.forEach((listener) => listener.processTurned(own.host, state, failure)),
       world,
     });
     return host;
@@ -106,7 +133,6 @@ export function furnishHosts(options: HostsOptions, listener: HostListener): rea
       host.reload();
     }
   }
-  whole = true;
   return hosts;
 }
 
