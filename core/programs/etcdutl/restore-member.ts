@@ -11,7 +11,6 @@ import { computeClusterId } from "../../etcd/membership/ids.ts";
 import { encodeMember, formatId, type Member } from "../../etcd/membership/member.ts";
 import { encodeV2Snapshot } from "../../etcd/membership/v2-snapshot.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
-import { ahead } from "../../ground/platform/ahead.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { Disk, DiskFile } from "../../ground/platform/disk.ts";
 import * as raftpb from "../../ground/proto/gen/raftpb.ts";
@@ -22,10 +21,9 @@ import { Wal } from "../../etcd/wal/wal.ts";
 import { readKeys } from "./snapshot-keys.ts";
 
 export const DIGEST_BYTES = 32;
-/** With a megabyte the best restores were a tenth quicker, and many others a half slower. */
-const COPY_BYTES = 256 * 1024;
-/** Handed to the disk before the next so many come. */
-const SYNC_BYTES = 16 * 1024 * 1024;
+const COPY_BYTES = 1024 * 1024;
+/** Handed to the disk while the next so many come. */
+const SYNC_BYTES = 8 * COPY_BYTES;
 
 /** The snapshot is damaged, or no snapshot. */
 export class SnapshotError extends Error {}
@@ -52,16 +50,33 @@ const number64 = (value: number): Buffer => {
   return bytes;
 };
 
-/** The first `length` bytes. A chunk's memory serves again for the third after it. */
-async function* chunksOf(file: DiskFile, path: string, length: number): AsyncGenerator<Buffer> {
-  const buffers = Array.from({ length: 3 }, () => Buffer.allocUnsafeSlow(COPY_BYTES));
-  for (let offset = 0, turn = 0; offset < length; turn++) {
-    const room = buffers[turn % buffers.length]!.subarray(0, length - offset);
-    const count = await file.read(room, offset);
-    if (count === 0) throw new SnapshotError(`${path}: unexpected end at offset ${offset}, expected ${length} bytes`);
-    yield room.subarray(0, count);
-    offset += count;
+/** Its failure is told where it is awaited. */
+function awaitedLater(work: Promise<void>): Promise<void> {
+  work.catch(() => undefined);
+  return work;
+}
+
+/**
+ * The SHA-256 of the first `length` bytes, which are copied. Hashing takes longest, so this thread never waits: it reads by itself, other
+ * threads write, and the disk gets its work early.
+ */
+async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Promise<Buffer> {
+  const digest = createHash("sha256");
+  const chunks = Array.from({ length: 2 }, () => ({ room: Buffer.allocUnsafeSlow(COPY_BYTES), written: Promise.resolve() }));
+  let synced = Promise.resolve();
+  for (let offset = 0, turn = 0; offset < length; offset += COPY_BYTES, turn++) {
+    const chunk = chunks[turn % chunks.length]!;
+    await chunk.written;
+    const bytes = chunk.room.subarray(0, length - offset);
+    const count = source.readSync(bytes, offset);
+    if (count < bytes.length) throw new SnapshotError(`${source.path}: unexpected end at offset ${offset + count}, expected ${length} bytes`);
+    chunk.written = awaitedLater(copy.write([bytes], offset));
+    digest.update(bytes);
+    if (offset > 0 && offset % SYNC_BYTES === 0) synced = awaitedLater(synced.then(() => copy.datasync()));
   }
+  for (const { written } of chunks) await written;
+  await synced;
+  return digest.digest();
 }
 
 /** Copies the file without its digest, checking it on the way. */
@@ -73,31 +88,10 @@ async function copyDatabase(disk: Disk, plan: RestorePlan, target: string): Prom
     const hasDigest = size % 512 === DIGEST_BYTES;
     if (!hasDigest && !plan.skipHashCheck) throw new SnapshotError("snapshot missing hash but --skip-hash-check=false");
     const length = hasDigest ? size - DIGEST_BYTES : size;
-    const digest = createHash("sha256");
-    let writing: Promise<void> = Promise.resolve();
-    let syncing: Promise<void> = Promise.resolve();
-    let [offset, unsynced] = [0, 0];
-    // threads read the next chunk and write this one while it is hashed, and the disk gets its work early
-    for await (const chunk of ahead(chunksOf(source, plan.snapshot, length))) {
-      await writing;
-      writing = copy.write([chunk], offset);
-      // a failure is told where it is awaited
-      writing.catch(() => undefined);
-      digest.update(chunk);
-      offset += chunk.length;
-      unsynced += chunk.length;
-      if (unsynced < SYNC_BYTES) continue;
-      unsynced = 0;
-      await syncing;
-      syncing = copy.datasync();
-      syncing.catch(() => undefined);
-    }
-    await writing;
-    await syncing;
+    const got = await copyHashing(source, copy, length);
     if (hasDigest && !plan.skipHashCheck) {
       const expected = Buffer.alloc(DIGEST_BYTES);
       await source.read(expected, length);
-      const got = digest.digest();
       if (!got.equals(expected)) throw new SnapshotError(`expected sha256 [${[...expected].join(" ")}], got [${[...got].join(" ")}]`);
     }
     // what is not durable yet becomes so with the commit that makes it another cluster's
