@@ -86,6 +86,15 @@ export class RawNode {
     this.raft.tick();
   }
 
+  /**
+   * How many of the coming ticks a driver may tell late, but before the next message: a follower only counts them. They end halfway to the
+   * earliest election, so that one that was paused, and counts them afterwards, still hears its leader in time.
+   */
+  emptyTicks(): number {
+    const { role, lead, electionTimeout, electionElapsed } = this.raft;
+    return role === "StateFollower" && lead !== NONE ? Math.max(0, Math.floor(electionTimeout / 2) - electionElapsed) : 0;
+  }
+
   /** Starts an election now, whatever the clock says; ignored by a leader and by whoever may not lead. */
   campaign(): void {
     this.raft.step(newMessage(MessageType.MsgHup, NONE));

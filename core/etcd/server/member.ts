@@ -300,7 +300,7 @@ export class Member implements RaftLoopListener, ApplyingListener {
       inReach: (id) => transport.activeSince(id) !== undefined,
       activePeers: () => transport.activePeers(),
       campaign: () => loop.campaign(),
-      advanceTicks: (ticks) => loop.advanceTicks(ticks),
+      advanceTicks: (ticks) => loop.tick(ticks),
     });
   }
 

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
@@ -269,6 +269,74 @@ describe("raft loop", () => {
     await manual.advance(500);
     expect(loop.status().electionElapsed).toBeLessThan(17);
     await loop.stop();
+  });
+
+  describe("a follower that hears its leader", () => {
+    /** Its election is due after ten ticks. It has heard the leader 30 ms after each of its first twenty. */
+    async function following(): Promise<{ manual: ManualClock; loop: RaftLoop; hear: () => void; timers: { set: number; lateMs: number } }> {
+      const manual = new ManualClock();
+      const timers = { set: 0, lateMs: 0 };
+      const after = (ms: number, fire: () => void) => (timers.set++, manual.after(ms + timers.lateMs, fire));
+      const clock = { now: () => manual.now(), monotonic: () => manual.monotonic(), after };
+      const storage = new MemoryStorage();
+      const loop = new RaftLoop({
+        node: lone(storage, [1n, 2n]),
+        storage,
+        log: { save: () => Promise.resolve() },
+        clock,
+        heartbeatMs: 100,
+        soon: queueMicrotask,
+      });
+      loop.listen(quiet({}));
+      loop.start();
+      onTestFinished(() => loop.stop());
+      const hear = (): void => loop.step(Message.create({ type: MessageType.MsgHeartbeat, from: 2n, to: 1n, term: 1 }));
+      await manual.advance(30);
+      for (let beat = 0; beat < 20; beat++) {
+        await manual.advance(100);
+        hear();
+      }
+      return { manual, loop, hear, timers };
+    }
+
+    it("sleeps through most ticks, and knows their count whenever it is asked", async () => {
+      const { manual, loop, timers } = await following();
+      expect(timers.set).toBeLessThan(8);
+      for (let elapsed = 1; elapsed < 10; elapsed++) {
+        await manual.advance(100);
+        expect([loop.status().electionElapsed, manual.monotonic() - loop.lastTick]).toEqual([elapsed, 30]);
+      }
+    });
+
+    it.each([0, 1, 2, 3, 4])("stands for election at the tenth tick of silence, wherever in its sleep that began (%i)", async (more) => {
+      const { manual, loop, hear } = await following();
+      for (let beat = 0; beat < more; beat++) await manual.advance(100).then(hear);
+      await manual.advance(969);
+      expect(loop.status().softState.role).toBe("StateFollower");
+      await manual.advance(1);
+      expect(loop.status().softState.role).toBe("StateCandidate");
+    });
+
+    it("has time to hear it again after a long pause", async () => {
+      const { manual, loop, hear, timers } = await following();
+      timers.lateMs = 60_000;
+      for (const set = timers.set; timers.set === set;) await manual.advance(100).then(hear);
+      timers.lateMs = 0;
+      await manual.advance(60_700);
+      expect(loop.status().softState.role).toBe("StateFollower");
+    });
+
+    it("beats at the next tick when it is made leader in its sleep", async () => {
+      const { manual, loop, hear, timers } = await following();
+      for (const set = timers.set; timers.set === set;) await manual.advance(100).then(hear);
+      loop.step(Message.create({ type: MessageType.MsgTimeoutNow, from: 2n, to: 1n, term: 1 }));
+      await manual.advance(1);
+      loop.step(Message.create({ type: MessageType.MsgVoteResp, from: 2n, to: 1n, term: 2 }));
+      const sent: number[] = [];
+      loop.listen(quiet({ send: (messages) => sent.push(...messages.map(({ type }) => type)) }));
+      await manual.advance(100);
+      expect(sent).toContain(MessageType.MsgHeartbeat);
+    });
   });
 
   it("raft is not shown a snapshot while entries that it handed out are being applied", async () => {

@@ -35,6 +35,7 @@ import {
   type Status,
   votesAfterAppend,
 } from "../raft/index.ts";
+import { Ticker } from "./ticker.ts";
 
 /** What the loop needs of the log on disk; core/etcd/wal's Wal is one. */
 export interface DurableLog {
@@ -123,9 +124,7 @@ export class RaftLoop {
   private stepping = false;
   private scheduled = false;
   private stopped = false;
-  private ticker: Timer | undefined;
-  private slowdown = 1;
-  private tickedAt: number;
+  private readonly ticker: Ticker;
   private waiting: Proposal[] = [];
   private appends: Message[] = [];
   private saves: (Promise<void> | undefined)[] = [];
@@ -144,7 +143,14 @@ export class RaftLoop {
 
   constructor(private readonly parts: RaftLoopParts) {
     this.node = parts.node;
-    this.tickedAt = parts.clock.monotonic();
+    this.ticker = new Ticker(parts.clock, parts.heartbeatMs, {
+      tick: () => {
+        if (this.stopped) return;
+        this.guarded(() => this.node.tick());
+        if (this.node.hasReady()) this.wake();
+      },
+      emptyTicks: () => this.node.emptyTicks(),
+    });
   }
 
   /** Before anything else is asked of it. */
@@ -153,7 +159,7 @@ export class RaftLoop {
   }
 
   start(): void {
-    this.nextTick();
+    if (!this.stepping) this.ticker.start();
     this.wake();
   }
 
@@ -165,17 +171,15 @@ export class RaftLoop {
 
   /** 1: real time; 10: ten times slower. */
   setSlowdown(factor: number): void {
-    this.slowdown = Math.max(1, factor);
-    this.ticker?.cancel();
-    if (!this.stopped && !this.stepping) this.nextTick();
+    this.ticker.setInterval(this.parts.heartbeatMs * Math.max(1, factor));
   }
 
   /** Stepping: the clock stands still but for the ticks that it is told. */
   setStepping(on: boolean): void {
     if (on === this.stepping) return;
     this.stepping = on;
-    this.ticker?.cancel();
-    if (!this.stopped && !on) this.nextTick();
+    if (on || this.stopped) this.ticker.stop();
+    else this.ticker.start();
   }
 
   get isStepping(): boolean {
@@ -186,28 +190,21 @@ export class RaftLoop {
   tick(count: number | "timer"): void {
     const { softState, electionElapsed, randomizedElectionTimeout } = this.status();
     const ticks = count !== "timer" ? count : softState.role === "StateLeader" ? 1 : Math.max(1, randomizedElectionTimeout - electionElapsed);
-    for (let at = 0; at < ticks && !this.stopped; at++) this.guarded(() => this.node.tick());
-    this.tickedAt = this.parts.clock.monotonic();
-    this.wake();
+    this.ticker.add(ticks);
   }
 
   /** Monotonic time of the last tick: a member that has not ticked was not running. */
   get lastTick(): number {
-    return this.tickedAt;
+    return this.ticker.lastTick;
   }
 
   get tickMs(): number {
-    return this.parts.heartbeatMs * this.slowdown;
-  }
-
-  /** Lets `ticks` pass at once, at the start, to shorten the first wait for an election. */
-  advanceTicks(ticks: number): void {
-    for (let done = 0; done < ticks; done++) this.node.tick();
-    this.wake();
+    return this.ticker.tickMs;
   }
 
   /** Starts an election now. */
   campaign(): void {
+    this.ticker.catchUp();
     this.guarded(() => this.node.campaign());
     this.wake();
   }
@@ -233,6 +230,7 @@ export class RaftLoop {
       this.stepWhenApplied(message);
       return;
     }
+    this.ticker.catchUp();
     if (message.from === this.lead) this.heardAt = this.parts.clock.monotonic();
     if (message.type === MessageType.MsgTimeoutNow) this.calledIn = message.term;
     this.guarded(() => this.node.step(message));
@@ -292,6 +290,7 @@ export class RaftLoop {
   }
 
   status(): Status {
+    this.ticker.catchUp();
     return this.node.status();
   }
 
@@ -322,18 +321,6 @@ export class RaftLoop {
     return latest.slice(-count);
   }
 
-  /** On the beat, as Go's ticker: being late does not add up over the ticks of an election's wait. Beats that were missed are not made up for. */
-  private nextTick(due = this.parts.clock.monotonic() + this.tickMs): void {
-    this.ticker = this.parts.clock.after(Math.max(0, Math.round(due - this.parts.clock.monotonic())), () => {
-      if (this.stopped) return;
-      this.tickedAt = this.parts.clock.monotonic();
-      this.guarded(() => this.node.tick());
-      // most ticks of a follower bring nothing
-      if (this.node.hasReady()) this.wake();
-      this.nextTick((this.tickedAt - due < this.tickMs ? due : this.tickedAt) + this.tickMs);
-    });
-  }
-
   private wake(): void {
     if (this.scheduled || this.stopped) return;
     this.scheduled = true;
@@ -355,7 +342,7 @@ export class RaftLoop {
 
   private halt(): void {
     this.stopped = true;
-    this.ticker?.cancel();
+    this.ticker.stop();
     this.newsTimer?.cancel();
   }
 
@@ -373,6 +360,7 @@ export class RaftLoop {
       if (hardState !== undefined) this.listener.onHardState(hardState);
       if (softState !== undefined) {
         this.lead = softState.lead;
+        this.ticker.reconsider();
         this.listener.onRole(softState.lead, softState.role);
       }
       for (const state of readStates) this.listener.onReadState(state);
