@@ -64,7 +64,10 @@ export function ownLabActions(): Action[] {
   }));
 }
 
-/** The menu below the lab's name. The host measures every lab's folder: only the first time is waited for that, and what a lab is asked for is looked up anew. */
+/**
+ * The menu below the lab's name. The host measures every lab's folder: only the first time is waited for that, and what a lab is asked for is looked
+ * up anew.
+ */
 export async function openLabMenu(at: HTMLElement): Promise<void> {
   const loading = labs.load();
   if (!labs.loaded) await loading;

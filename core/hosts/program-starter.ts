@@ -117,7 +117,10 @@ export class ProgramStarter {
     return this.part(command, environment, cwd, onOutput, tree);
   }
 
-  /** Scheduler, controller manager or kube-proxy, always the lab's own: Kubernetes' would take the paths and the 127.0.0.1 of a kubeconfig for this machine's. */
+  /**
+   * Scheduler, controller manager or kube-proxy, always the lab's own: Kubernetes' would take the paths and the 127.0.0.1 of a kubeconfig for this
+   * machine's.
+   */
   part(
     command: readonly string[],
     environment: Readonly<Record<string, string>>,

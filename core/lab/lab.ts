@@ -69,7 +69,10 @@ export class Lab implements LabHost {
     this.parts.founding?.begin();
   }
 
-  /** Resolves when learners have joined, auth is on and kubeadm has done its part, where the lab is to have them; with false when that does not come about in time. */
+  /**
+   * Resolves when learners have joined, auth is on and kubeadm has done its part, where the lab is to have them; with false when that does not come
+   * about in time.
+   */
   async whenFounded(timeoutMs: number): Promise<boolean> {
     return this.parts.founding?.within(timeoutMs) ?? true;
   }

@@ -31,7 +31,10 @@ export interface ProgramIo {
     onStop(listener: (stopped: boolean) => void): () => void;
     /** undefined while it runs */
     continued(): Promise<void> | undefined;
-    /** For long work: others get their turn, and who reads its output catches up. Rejects where a signal has come, and from then on its stderr shows no text, only bytes. */
+    /**
+     * For long work: others get their turn, and who reads its output catches up. Rejects where a signal has come, and from then on its stderr shows
+     * no text, only bytes.
+     */
     heed(): Promise<void>;
   };
   /** Says that signals may end the program on the spot, as they end any that does not catch them. Absent where there is no process of its own. */

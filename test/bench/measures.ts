@@ -44,10 +44,10 @@ async function targetsOf(sides: readonly Side[]): Promise<Target[]> {
 }
 
 /** Calls after which code that is compiled as it runs has been compiled, and how long they may take on a slow machine, ms. */
-const warmCalls = 20_000;
-const warmMs = 15_000;
+const WARM_CALLS = 20_000;
+const WARM_MS = 15_000;
 /** Idle members are looked at for so long, and more than once: the first seconds are still the end of a start. */
-const idleMs = 4000;
+const IDLE_MS = 4000;
 
 /**
  * Both have run for a while before anything counts: compiled code, open files, grown databases. By calls and not by time: a
@@ -57,7 +57,7 @@ async function warmUp(targets: readonly Target[], plan: Plan): Promise<void> {
   const second = Math.max(0.7, plan.seconds / 2);
   for (const { endpoints } of targets) {
     const begun = performance.now();
-    for (let calls = 0; calls < warmCalls && performance.now() - begun < warmMs;) calls += (await generate(endpoints, put, 64, second)).calls;
+    for (let calls = 0; calls < WARM_CALLS && performance.now() - begun < WARM_MS;) calls += (await generate(endpoints, put, 64, second)).calls;
   }
   for (const inFlight of [512, 1]) for (const { endpoints } of targets) await generate(endpoints, put, inFlight, second);
 }
@@ -90,9 +90,9 @@ export async function threeMembers(figures: Figures, plan: Plan): Promise<void> 
     await pause(1500);
     for (let round = 0; round < plan.idleRounds; round++) {
       const before = targets.map(({ pids }) => cpuOf(pids));
-      await pause(idleMs);
+      await pause(IDLE_MS);
       for (const [at, { real, pids }] of targets.entries()) {
-        figures.note(real, "three members: CPU of all, idle", "% of a core", "lower", ((cpuOf(pids) - before[at]!) / idleMs) * 1e5);
+        figures.note(real, "three members: CPU of all, idle", "% of a core", "lower", ((cpuOf(pids) - before[at]!) / IDLE_MS) * 1e5);
         figures.note(real, "three members: resident memory of one, idle", "MB", "lower", median(pids.map(residentMegabytes)));
       }
     }

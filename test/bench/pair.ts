@@ -43,7 +43,7 @@ export async function withBoth(members: number, measure: (sides: readonly Side[]
  * How long one attempt at a first write may take, ms: one that is sent on to a leader which is no more is lost, and hides for so long
  * that another takes writes.
  */
-const attemptMs = 100;
+const ATTEMPT_MS = 100;
 
 /** Resolves when a write has succeeded. */
 export async function firstWrite(endpoints: readonly string[], timeoutMs = 30_000): Promise<void> {
@@ -52,7 +52,7 @@ export async function firstWrite(endpoints: readonly string[], timeoutMs = 30_00
   try {
     for (;;) {
       try {
-        await client.put({ key: Buffer.from("bench-first"), value: VALUE }, { timeoutMs: attemptMs });
+        await client.put({ key: Buffer.from("bench-first"), value: VALUE }, { timeoutMs: ATTEMPT_MS });
         return;
       } catch (error) {
         if (performance.now() > deadline) throw error;

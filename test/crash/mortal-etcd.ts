@@ -11,20 +11,20 @@ import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
 import { Wal } from "../../core/etcd/wal/wal.ts";
 import { type Death, MortalDisk } from "./mortal-disk.ts";
 
-const segmentBytes = 8 * 1024;
+const SEGMENT_BYTES = 8 * 1024;
 /** period of clearing away, and how long a log stays whole after a snapshot was sent */
-const seldomMs = 30_000;
-const soonMs = 500;
+const SELDOM_MS = 30_000;
+const SOON_MS = 500;
 
 const disk = new MortalDisk({ ...nodeDisk });
 const calls = ["open", "exists", "list", "makeDirectory", "rename", "remove", "syncDirectory", "lock"] as const;
 for (const name of calls) Object.assign(nodeDisk, { [name]: disk[name].bind(disk) });
 
 const { create, open } = Wal;
-Wal.create = (on, directory, metadata, options) => create.call(Wal, on, directory, metadata, { ...options, segmentBytes });
-Wal.open = (on, directory, snapshot, options) => open.call(Wal, on, directory, snapshot, { ...options, segmentBytes });
+Wal.create = (on, directory, metadata, options) => create.call(Wal, on, directory, metadata, { ...options, segmentBytes: SEGMENT_BYTES });
+Wal.open = (on, directory, snapshot, options) => open.call(Wal, on, directory, snapshot, { ...options, segmentBytes: SEGMENT_BYTES });
 const { after } = nodeClock;
-nodeClock.after = (delayMs, fire) => after(delayMs === seldomMs ? soonMs : delayMs, fire);
+nodeClock.after = (delayMs, fire) => after(delayMs === SELDOM_MS ? SOON_MS : delayMs, fire);
 
 const argv = process.argv.slice(2);
 const file = `${argv.find((flag) => flag.startsWith("--data-dir="))!.slice("--data-dir=".length)}.death`;

@@ -31,12 +31,12 @@ const files: readonly (readonly [pattern: RegExp, name: string])[] = [
 ];
 
 /** Both meta pages of a database lie before this. */
-const metaBytes = 2 * 4096;
+const META_BYTES = 2 * 4096;
 
 /** @param position of a write */
 export function pointOf(operation: Operation, path: string, position = Infinity): string {
   const file = files.find(([pattern]) => pattern.test(path))?.[1] ?? "other";
-  const isMeta = position < metaBytes && (file === "database" || file === "compact copy");
+  const isMeta = position < META_BYTES && (file === "database" || file === "compact copy");
   return `${operation} ${isMeta ? `meta page of ${file}` : file}`;
 }
 

@@ -4,7 +4,10 @@ export interface AwkCase {
   /** what stands behind `awk` */
   readonly words: readonly string[];
   readonly input?: string;
-  /** The machine's awk is mawk, which here is `older` than POSIX or a `bug` of it is known: then this is the right output, and gawk's. Of what POSIX leaves `undefined` it is only ours. */
+  /**
+   * The machine's awk is mawk, which here is `older` than POSIX or a `bug` of it is known: then this is the right output, and gawk's. Of what POSIX
+   * leaves `undefined` it is only ours.
+   */
   readonly right?: { readonly why: "older" | "bug" | "bytes" | "gawk" | "undefined"; readonly out: string };
 }
 

@@ -50,7 +50,10 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
   const hostOf = (id: string): string => state.members.find((member) => member.id === id)?.host ?? id;
   const settled = async (): Promise<void> => new Promise((done) => setTimeout(done, 60));
 
-  /** Lets the messages go for which `goes` says so and loses the others, until `reached`. When nothing waits, `leader`'s heartbeat is due: lost appends are sent again after its answer. */
+  /**
+   * Lets the messages go for which `goes` says so and loses the others, until `reached`. When nothing waits, `leader`'s heartbeat is due: lost
+   * appends are sent again after its answer.
+   */
   async function play(what: string, goes: (letter: WaitingLetter, to: string) => boolean, reached: () => boolean, leader = ""): Promise<void> {
     for (const deadline = Date.now() + 20_000; !reached(); await settled()) {
       if (Date.now() > deadline) throw new Error(`in vain: ${what}\n${JSON.stringify(state.mail.letters.slice(0, 8))}`);

@@ -10,7 +10,7 @@ import { Telemetry } from "../../core/lab/observed/telemetry.ts";
 import { Timeline } from "../../core/lab/observed/timeline.ts";
 import type { Clock } from "../../core/ground/platform/clock.ts";
 import type { MemberWord } from "../../core/ground/probe/channel.ts";
-import { beginning, type Host } from "./world/host.ts";
+import { BEGINNING, type Host } from "./world/host.ts";
 import { peerUrl } from "./world/member-options.ts";
 import type { Onlooker, World } from "./world/world.ts";
 
@@ -28,7 +28,7 @@ export class Recording implements Onlooker {
 
   begin({ timeline: time, hosts }: World): void {
     const clock: Clock = {
-      now: () => beginning + time.now,
+      now: () => BEGINNING + time.now,
       monotonic: () => time.now,
       after: (ms, fire) => {
         let waits = true;
@@ -37,7 +37,7 @@ export class Recording implements Onlooker {
       },
     };
     const feed = new ChangeFeed(clock, {
-      lab: { name: "simulation", folder: "", version: "", startedAt: beginning },
+      lab: { name: "simulation", folder: "", version: "", startedAt: BEGINNING },
       members: [],
       faults: [],
       mail: { stepping: false, letters: [] },

@@ -18,7 +18,7 @@ import type { Host } from "./world/host.ts";
 import { World, type WorldOptions } from "./world/world.ts";
 
 /** Simulated time that a mended cluster may take to serve again, everywhere the same. */
-const mendedWithinMs = 30_000;
+const MENDED_WITHIN_MS = 30_000;
 
 export class Stage {
   readonly world: World;
@@ -243,7 +243,7 @@ export class Stage {
     }
     const mendedAt = world.timeline.now;
     const answered = this.history.answered;
-    await this.until("clients are served again", () => this.history.answered > answered + 5, mendedWithinMs);
+    await this.until("clients are served again", () => this.history.answered > answered + 5, MENDED_WITHIN_MS);
     this.quiet();
     let lack = "";
     const done = async (): Promise<boolean> => {
@@ -251,7 +251,7 @@ export class Stage {
       return lack === "";
     };
     while (!(await done())) {
-      if (world.timeline.now > mendedAt + 2 * mendedWithinMs)
+      if (world.timeline.now > mendedAt + 2 * MENDED_WITHIN_MS)
         throw new Violation("progress", `${((world.timeline.now - mendedAt) / 1000).toFixed(0)} s after everything was mended ${lack}`);
       await this.pass(250);
     }

@@ -4,22 +4,22 @@ import { EtcdError } from "../../ground/proto/errors.ts";
 import { AutoCompactor } from "./auto-compaction.ts";
 import { silentLog } from "./log.ts";
 
-const minute = 60_000;
+const MINUTE = 60_000;
 
 describe("automatic compaction", () => {
   it("by time: nothing before a whole period, then what is older than the period", async () => {
     const clock = new ManualClock();
     const compacted: number[] = [];
     // one revision a minute
-    const host = { revision: () => clock.monotonic() / minute + 1, compact: async (revision: number) => void compacted.push(revision) };
-    const compactor = new AutoCompactor({ mode: "periodic", retentionMs: 10 * minute }, host, clock, silentLog);
+    const host = { revision: () => clock.monotonic() / MINUTE + 1, compact: async (revision: number) => void compacted.push(revision) };
+    const compactor = new AutoCompactor({ mode: "periodic", retentionMs: 10 * MINUTE }, host, clock, silentLog);
     compactor.start();
     compactor.setLeading(true);
-    await clock.advance(9 * minute);
+    await clock.advance(9 * MINUTE);
     expect(compacted).toEqual([]);
-    await clock.advance(minute);
+    await clock.advance(MINUTE);
     expect(compacted).toEqual([1]);
-    await clock.advance(10 * minute);
+    await clock.advance(10 * MINUTE);
     // as in etcd the oldest sample kept is one interval older than the period
     expect(compacted).toEqual([1, 10]);
     compactor.stop();
@@ -33,9 +33,9 @@ describe("automatic compaction", () => {
     const compactor = new AutoCompactor({ mode: "revision", retention: 100 }, host, clock, silentLog);
     compactor.start();
     compactor.setLeading(true);
-    await clock.advance(5 * minute);
+    await clock.advance(5 * MINUTE);
     revision = 150;
-    await clock.advance(10 * minute);
+    await clock.advance(10 * MINUTE);
     expect(compacted).toEqual([50]);
   });
   it("only a leader compacts; a failure is tried again, and done by somebody else counts as done", async () => {
@@ -51,13 +51,13 @@ describe("automatic compaction", () => {
     };
     const compactor = new AutoCompactor({ mode: "revision", retention: 100 }, host, clock, silentLog);
     compactor.start();
-    await clock.advance(5 * minute);
+    await clock.advance(5 * MINUTE);
     expect(tried).toEqual([]);
     compactor.setLeading(true);
-    await clock.advance(10 * minute);
+    await clock.advance(10 * MINUTE);
     expect(tried).toEqual([100, 100]);
     failure = new EtcdError("Compacted");
-    await clock.advance(15 * minute);
+    await clock.advance(15 * MINUTE);
     expect(tried).toEqual([100, 100, 100]);
   });
 });

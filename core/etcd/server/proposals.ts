@@ -82,7 +82,8 @@ export class Proposals<T> {
    * @param info who asks; undefined: nobody, or auth is off
    * @param asker the call that waits; undefined: the member's own request
    * @returns the result of the apply on this member
-   * @throws EtcdError TooManyRequests, RequestTooLarge, Stopped, a timeout; StatusError DeadlineExceeded where no leader came; RaftError "raft proposal dropped"
+   * @throws EtcdError TooManyRequests, RequestTooLarge, Stopped, a timeout; StatusError DeadlineExceeded where no leader came;
+   *   RaftError "raft proposal dropped"
    */
   propose(request: Partial<InternalRaftRequest>, info?: AuthInfo, asker?: Asker): Promise<T> {
     const { parts } = this;

@@ -1,4 +1,7 @@
-/** The kube-apiserver processes of one host: one, unless somebody starts another by hand, which then fails on its port. Kubernetes' own scheduler and controller manager are kept here too. */
+/**
+ * The kube-apiserver processes of one host: one, unless somebody starts another by hand, which then fails on its port. Kubernetes' own scheduler and
+ * controller manager are kept here too.
+ */
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { ProcessRow } from "../shell/world.ts";
 import { ApiserverService, type ApiserverStart } from "./apiserver-service.ts";

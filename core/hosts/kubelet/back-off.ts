@@ -1,4 +1,7 @@
-/** How long a container that keeps ending waits before it is started again: 10 s, doubled up to 5 min, forgotten after 10 min of peace (client-go's flowcontrol.Backoff). */
+/**
+ * How long a container that keeps ending waits before it is started again: 10 s, doubled up to 5 min, forgotten after 10 min of peace (client-go's
+ * flowcontrol.Backoff).
+ */
 const FIRST_MS = 10_000;
 const LONGEST_MS = 300_000;
 

@@ -54,7 +54,8 @@ export const spawnNodeMember: SpawnMember = <Order, Word>(options: MemberSpawn):
     cwd: options.cwd,
     env: flags === undefined ? options.env : { ...MEMORY, ...AS_NODE, ...options.env },
     stdio: ["ignore", "pipe", "pipe", "ipc"],
-    // in a session of its own, as a service is: a shell that ends would take its job along, and the kernel ends a group that loses its shell while one of it stands still
+    // in a session of its own, as a service is: a shell that ends would take its job along, and the kernel ends a group that loses its shell while
+    // one of it stands still
     detached: process.platform !== "win32",
     windowsHide: true,
   });

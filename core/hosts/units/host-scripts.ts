@@ -1,4 +1,7 @@
-/** What runs on a host in this process for its units: scripts in the lab's own shell, cron with its jobs, a kubelet. They have process ids of the lab's own making. */
+/**
+ * What runs on a host in this process for its units: scripts in the lab's own shell, cron with its jobs, a kubelet. They have process ids of the
+ * lab's own making.
+ */
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { ProcessRow, ShellHost, ShellWorld } from "../shell/world.ts";
 import { CronDaemon } from "./cron-daemon.ts";

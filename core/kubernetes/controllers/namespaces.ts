@@ -1,4 +1,7 @@
-/** Namespaces that are going take everything in them with them (kubernetes pkg/controller/namespace); those that stay have a service account "default" and the root certificate. */
+/**
+ * Namespaces that are going take everything in them with them (kubernetes pkg/controller/namespace); those that stay have a service account "default"
+ * and the root certificate.
+ */
 import { at, listAt, type JsonMap, sameJson } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 

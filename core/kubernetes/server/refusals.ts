@@ -1,4 +1,7 @@
-/** What is said to an object that is not of the type it is sent for, or does not fit it (apiserver pkg/endpoints/handlers, apimachinery pkg/runtime and managedfields). */
+/**
+ * What is said to an object that is not of the type it is sent for, or does not fit it (apiserver pkg/endpoints/handlers, apimachinery pkg/runtime
+ * and managedfields).
+ */
 import { goSource, goText, type KubeObject, type ManagedFieldsEntry, type ShapeError } from "../schema/index.ts";
 import { ApiError, badRequest, invalid } from "./api-error.ts";
 import type { ApplyConflict } from "./kinds.ts";

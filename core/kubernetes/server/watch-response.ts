@@ -1,4 +1,7 @@
-/** A watch as an HTTP answer: one JSON document a line, or one protobuf message after its length, each sent at once (apiserver pkg/endpoints/handlers/watch.go). */
+/**
+ * A watch as an HTTP answer: one JSON document a line, or one protobuf message after its length, each sent at once (apiserver
+ * pkg/endpoints/handlers/watch.go).
+ */
 import type { ServerResponse } from "node:http";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { WatchForm } from "./answers.ts";

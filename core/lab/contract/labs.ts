@@ -149,7 +149,10 @@ export type LeftLab = "runs" | "stops";
 export interface LabsCommands {
   "labs.list": { args: Record<string, never>; reply: { labs: readonly LabSummary[]; folder: string; saved: string } };
   "labs.create": { args: { name: string; shape: LabShape }; reply: { id: string } };
-  /** A copy of its folder as it is with all members ended. One that runs is refused ("lab-running") unless it may be stopped for the copy; then it starts again. */
+  /**
+   * A copy of its folder as it is with all members ended. One that runs is refused ("lab-running") unless it may be stopped for the copy; then it
+   * starts again.
+   */
   "labs.clone": { args: { id: string; name: string; stopFirst: boolean }; reply: { id: string } };
   "labs.rename": { args: { id: string; name: string }; reply: null };
   /** `confirm` is the lab's name, typed by whoever means it. */

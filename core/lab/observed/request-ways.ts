@@ -1,6 +1,7 @@
 /**
  * The ways of the last requests through the cluster, joined from what the members told of them: taken, proposed, in a log, sent,
- * on disk, acknowledged, committed, applied, answered, and told to a watcher, which is the lab's own. Only what was told is in a way; where a member told nothing, nothing is made up.
+ * on disk, acknowledged, committed, applied, answered, and told to a watcher, which is the lab's own. Only what was told is in a way:
+ * nothing is made up.
  * A member's own records come in its own order; those of different members come as their batches do, so a way is put in
  * order of time only when it is asked for. All members' clocks are this machine's.
  */

@@ -14,7 +14,10 @@ export interface LabOptions {
   readonly members: number;
   /** of a new lab; absent: all hosts vote, in plaintext */
   readonly shape?: LabShape;
-  /** of a new lab: how many of its hosts form the cluster, those that come first. The others are spare: etcd is there, but belongs to no cluster and is not enabled. Absent: all */
+  /**
+   * of a new lab: how many of its hosts form the cluster, those that come first. The others are spare: etcd is there, but belongs to no cluster and
+   * is not enabled. Absent: all
+   */
   readonly founders?: number;
   /** blocks of addresses (127.0.L.x) that other labs have, which may not run just now */
   readonly otherBlocks?: ReadonlySet<number>;

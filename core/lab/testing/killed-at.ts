@@ -27,8 +27,8 @@ const DEAD = 4194305;
 type Call = (...args: unknown[]) => unknown;
 
 /**
- * What notes the number of this process in `folder` names a dead one afterwards. Runs something whose change number `at`, from 1, is its last: a file that was to be written then is there and empty, and from then on
- * nothing changes any more.
+ * Runs something whose change number `at`, from 1, is its last: a file that was to be written then is there and empty, and from then on
+ * nothing changes any more. What notes the number of this process in `folder` names a dead one afterwards.
  * @returns whether it came to that; what it failed with for another reason is thrown
  */
 export async function killedAt(at: number, folder: string, run: () => unknown): Promise<boolean> {

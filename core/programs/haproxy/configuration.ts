@@ -1,4 +1,7 @@
-/** haproxy.cfg, as far as a load balancer before API servers or etcd needs it. What haproxy knows and does not matter here is taken; a slip is refused. Pure. */
+/**
+ * haproxy.cfg, as far as a load balancer before API servers or etcd needs it. What haproxy knows and does not matter here is taken; a slip is
+ * refused. Pure.
+ */
 import { BALANCES, IDLE, IN_GLOBAL, OPTIONS, SECTIONS, SERVER_FLAGS, SERVER_VALUES, TIMEOUTS } from "./keywords.ts";
 
 export interface Server {

@@ -13,7 +13,7 @@ import {
 } from "../../../core/ground/proto/gen/etcdserverpb.ts";
 import { StatusError } from "../../../core/ground/proto/errors.ts";
 
-const keyCount = 40;
+const KEY_COUNT = 40;
 
 export class Churn {
   private stopped = false;
@@ -58,7 +58,7 @@ export class Churn {
   }
 
   private key(): Buffer {
-    return Buffer.from(`churn/${this.below(keyCount)}`);
+    return Buffer.from(`churn/${this.below(KEY_COUNT)}`);
   }
 
   private async one(): Promise<void> {

@@ -10,7 +10,7 @@ import { Violation } from "../judges/violation.ts";
 import type { Stage } from "../stage.ts";
 import type { Host } from "../world/host.ts";
 
-const patienceMs = 60_000;
+const PATIENCE_MS = 60_000;
 const anybody = (signal = new AbortController().signal): RequestContext => ({ signal, token: undefined });
 
 export class Chores {
@@ -78,7 +78,7 @@ export class Chores {
     const ended = (withinMs: number): Promise<boolean> => this.stage.perhaps(() => left().length === 0, withinMs);
     const { reliefAfterMs } = this.stage;
     if (reliefAfterMs !== undefined && !(await ended(reliefAfterMs))) for (const { host } of this.begun) host.recover();
-    if (!(await ended(patienceMs - (reliefAfterMs ?? 0)))) throw new Violation("progress", `${left().join(", ")}: not within ${patienceMs / 1000} s`);
+    if (!(await ended(PATIENCE_MS - (reliefAfterMs ?? 0)))) throw new Violation("progress", `${left().join(", ")}: not within ${PATIENCE_MS / 1000} s`);
   }
 
   private begin(what: string, host: Host, work: (member: MemberServer) => Promise<unknown>): void {

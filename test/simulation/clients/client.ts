@@ -22,7 +22,7 @@ export interface Load {
   prefixes?: number;
 }
 
-const keyCount = 6;
+const KEY_COUNT = 6;
 /** Groups of keys that are written together, and their size, which is the most that a transaction may have. */
 const [bulkCount, bulkSize] = [12, 128];
 const bytes = (text: string): Buffer => Buffer.from(text);
@@ -63,7 +63,7 @@ export class Client {
   }
 
   private key(): string {
-    return `k${this.world.random.below(keyCount)}`;
+    return `k${this.world.random.below(KEY_COUNT)}`;
   }
 
   private act(): Promise<void> {

@@ -14,7 +14,7 @@ import { peerUrl } from "../world/member-options.ts";
 import type { World } from "../world/world.ts";
 
 /** Simulated time that a change may take while hosts die and come back. */
-const patienceMs = 120_000;
+const PATIENCE_MS = 120_000;
 
 /** A snapshot as etcdctl saves it, with its digest. */
 export interface Backup {
@@ -25,7 +25,7 @@ export interface Backup {
 
 const backupPath = "/backup.db";
 /** disk calls of a restore that change something, about */
-const restoreChanges = 60;
+const RESTORE_CHANGES = 60;
 
 export class Operator {
   /** is neither asked nor waited for */
@@ -92,8 +92,8 @@ export class Operator {
     host.mayEnd = true;
     while (host.member === undefined) {
       host.start();
-      if (!(await this.wait(() => host.member !== undefined || !host.up, patienceMs)))
-        throw new Violation("progress", `${host.name} does not join within ${patienceMs / 1000} s`);
+      if (!(await this.wait(() => host.member !== undefined || !host.up, PATIENCE_MS)))
+        throw new Violation("progress", `${host.name} does not join within ${PATIENCE_MS / 1000} s`);
     }
     host.mayEnd = false;
     await this.whenKnown();
@@ -109,7 +109,7 @@ export class Operator {
     const known = (): boolean => {
       return this.reachable.every(({ state }) => state !== undefined && shown(state.cluster.members()) === shown(this.members()));
     };
-    if (!(await this.wait(known, patienceMs))) throw new Violation("progress", `not all members know of the last change within ${patienceMs / 1000} s`);
+    if (!(await this.wait(known, PATIENCE_MS))) throw new Violation("progress", `not all members know of the last change within ${PATIENCE_MS / 1000} s`);
   }
 
   /** A new member at the address of one that is no use any more. */
@@ -224,7 +224,7 @@ export class Operator {
       const restored = async (): Promise<boolean> => {
         disk.become(emptyImage);
         disk.plant(backupPath, file);
-        const cut = powerCut(restoreChanges);
+        const cut = powerCut(RESTORE_CHANGES);
         if (cut !== undefined) disk.stopAfter(cut);
         try {
           await restoreMember(
@@ -255,10 +255,10 @@ export class Operator {
   /** @throws Violation when it cannot be done */
   private async insist(what: string, call: (server: EtcdServer, context: RequestContext) => Promise<unknown>, done: () => boolean): Promise<void> {
     const { world } = this;
-    const end = world.timeline.now + patienceMs;
+    const end = world.timeline.now + PATIENCE_MS;
     let last = "nobody could be asked";
     while (!done()) {
-      if (world.timeline.now > end) throw new Violation("progress", `${what}: not within ${patienceMs / 1000} s: ${last}`);
+      if (world.timeline.now > end) throw new Violation("progress", `${what}: not within ${PATIENCE_MS / 1000} s: ${last}`);
       const [server] = this.reachable.flatMap(({ member }) => member ?? []).sort(() => world.random.float() - 0.5);
       let over = server === undefined;
       const patience = new AbortController();

@@ -3,7 +3,7 @@ import type { Host } from "../world/host.ts";
 import type { Scene } from "./scene.ts";
 
 /** What was sent to a host before its connections are given up still arrives, and it would need no snapshot. */
-const connectionsEndMs = 6000;
+const CONNECTIONS_END_MS = 6000;
 
 async function succeed(stage: Stage, old: Host, away: Host): Promise<void> {
   const { world, operator } = stage;
@@ -35,7 +35,7 @@ export const scene: Scene = {
     stage.isolate(away);
     operator.unreachable = away;
     load.everyMs = 400;
-    await stage.pass(connectionsEndMs);
+    await stage.pass(CONNECTIONS_END_MS);
     load.avoided.add(away);
     await operator.disarm();
     if (secured === "meanwhile") await operator.secure(stage.users);

@@ -2,7 +2,7 @@ import { ETCD_RELEASES } from "../../../core/ground/platform/etcd-versions.ts";
 import type { Scene } from "./scene.ts";
 
 /** after a member's start; hardly a process of the other scenes lives so long */
-const purgeAtMs = 30_000;
+const PURGE_AT_MS = 30_000;
 
 export const scene: Scene = {
   about: "old files of log and snapshots are removed while a member with a slow disk makes a snapshot or receives one, and then members die",
@@ -20,12 +20,12 @@ export const scene: Scene = {
     }
     await stage.pass(1000);
     stage.quiet();
-    await until(purgeAtMs - stage.some(0, 900));
+    await until(PURGE_AT_MS - stage.some(0, 900));
     slow.syncMs = stage.one([2, 40, 150]);
     slow.latency = { readdir: stage.one([0, 50]), unlink: stage.one([0, 50]), rename: stage.one([0, 100]) };
     stage.heal();
     if (stage.chance(0.7)) stage.busy();
-    await until(purgeAtMs + stage.some(10, 600));
+    await until(PURGE_AT_MS + stage.some(10, 600));
     for (const host of stage.hosts) if (host === slow || stage.chance(0.3)) host.stop(stage.one(["kill", "crash"]));
     stage.busy();
   },

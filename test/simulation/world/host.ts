@@ -34,9 +34,9 @@ export interface DeathPoint {
 
 const noPasswords = { hash: async () => Buffer.alloc(0), matches: async () => false, close: async () => undefined };
 /** a file of the log is full after some hundred entries */
-const segmentBytes = 16 * 1024;
+const SEGMENT_BYTES = 16 * 1024;
 /** wall time at which a simulation begins */
-export const beginning = 1_767_000_000_000;
+export const BEGINNING = 1_767_000_000_000;
 
 export class Host {
   /** counts processes */
@@ -104,7 +104,7 @@ export class Host {
     const { timeline, random, network } = this.world;
     const alive = (): boolean => this.life === life;
     const clock: Clock = {
-      now: () => beginning + timeline.now + this.clockOffset,
+      now: () => BEGINNING + timeline.now + this.clockOffset,
       monotonic: () => timeline.now,
       after: (ms, fire) => {
         let waits = true;
@@ -134,7 +134,7 @@ export class Host {
       channel: this.channelOf(alive),
       passwords: noPasswords,
       soon,
-      segmentBytes,
+      segmentBytes: SEGMENT_BYTES,
       connect: ({ host, keepAlive }: Destination) => network.connect(this.name, nameAt(host), keepAlive),
     };
     startMember({ ...memberOptions(this.name, this.world.founders), ...this.world.settings, ...this.settings }, environment).then(

@@ -15,10 +15,10 @@ export interface Listener {
 /** bytes under way on one connection before its sender has to wait: a socket's buffer */
 const windowBytes = 1 << 20;
 /** after a cut is healed TCP tries again at a moment of its own */
-const retryMs = 400;
+const RETRY_MS = 400;
 
 /** until TCP's probes have told that the other side is not there any more: one second of silence, and ten probes */
-const probingMs = 11_000;
+const PROBING_MS = 11_000;
 
 interface End {
   readonly host: string;
@@ -58,7 +58,7 @@ export class Network {
     if (silently) this.powerless.add(host);
     for (const end of [...this.ends]) {
       if (silently && end.other === host && end.keepAlive)
-        this.timeline.after(probingMs, () => end.socket.destroy(Object.assign(new Error("read ETIMEDOUT"), { code: "ETIMEDOUT" })));
+        this.timeline.after(PROBING_MS, () => end.socket.destroy(Object.assign(new Error("read ETIMEDOUT"), { code: "ETIMEDOUT" })));
       if (end.host !== host) continue;
       if (silently) end.socket.wire = undefined;
       end.socket.on("error", () => undefined);
@@ -73,7 +73,7 @@ export class Network {
 
   heal(): void {
     this.cuts.clear();
-    for (const end of this.ends) if (end.held.length > 0) this.timeline.after(this.random.below(retryMs), () => this.release(end));
+    for (const end of this.ends) if (end.held.length > 0) this.timeline.after(this.random.below(RETRY_MS), () => this.release(end));
   }
 
   isCut(from: string, to: string): boolean {

@@ -39,7 +39,10 @@ class Node extends KeyRun {
   }
 }
 
-/** Keys are given as entries of the table, which need not be in the tree. It changes at the place of the key that was sought last, so that one search serves to look and to change. */
+/**
+ * Keys are given as entries of the table, which need not be in the tree. It changes at the place of the key that was sought last, so that one search
+ * serves to look and to change.
+ */
 export class KeyTree {
   private root: Node;
   private leaf: Node;

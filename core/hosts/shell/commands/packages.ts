@@ -1,4 +1,7 @@
-/** apt-get, apt, apt-cache, apt-mark, dpkg, yum and dnf. Kubernetes' packages, etcd and haproxy are installed; of all others a host says whether it has them. */
+/**
+ * apt-get, apt, apt-cache, apt-mark, dpkg, yum and dnf. Kubernetes' packages, etcd and haproxy are installed; of all others a host says whether it
+ * has them.
+ */
 import { matches } from "../../../programs/text/patterns.ts";
 import { MACHINE } from "../kernel/machine.ts";
 import { compareReleases, kubernetesMinor } from "../../../ground/platform/kubernetes-versions.ts";

@@ -1,4 +1,7 @@
-/** The manifests of Flannel, Calico and Weave Net, at the addresses that guides name. What comes is made here: the one daemon set that gives a node its network. */
+/**
+ * The manifests of Flannel, Calico and Weave Net, at the addresses that guides name. What comes is made here: the one daemon set that gives a node
+ * its network.
+ */
 
 const KNOWN: readonly (readonly [address: RegExp, namespace: string, name: string, image: string])[] = [
   [/flannel.*\/kube-flannel\.ya?ml$/, "kube-flannel", "kube-flannel-ds", "ghcr.io/flannel-io/flannel:v0.26.7"],

@@ -1,4 +1,7 @@
-/** Expressions in CEL: the rules of custom resources (x-kubernetes-validations), and the conditions of webhooks. The library is loaded when the first is met. */
+/**
+ * Expressions in CEL: the rules of custom resources (x-kubernetes-validations), and the conditions of webhooks. The library is loaded when the first
+ * is met.
+ */
 import type { Cause } from "../api-error.ts";
 import { at, isMap, type JsonMap, listAt, textAt } from "../kube-object.ts";
 

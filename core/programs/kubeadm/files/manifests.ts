@@ -1,4 +1,7 @@
-/** The static pods of a control plane. Kubernetes' own kubeadm judges them byte for byte, but for etcd's image and the names that two flags have in it. Pure. */
+/**
+ * The static pods of a control plane. Kubernetes' own kubeadm judges them byte for byte, but for etcd's image and the names that two flags have in
+ * it. Pure.
+ */
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../kubectl/output/yaml.ts";
 import { type Component, flagsOf, imagesOf, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";

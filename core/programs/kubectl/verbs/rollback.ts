@@ -1,4 +1,7 @@
-/** `kubectl rollout history|undo|pause|resume`: earlier templates, which a deployment's replica sets and the others' ControllerRevisions keep (polymorphichelpers). */
+/**
+ * `kubectl rollout history|undo|pause|resume`: earlier templates, which a deployment's replica sets and the others' ControllerRevisions keep
+ * (polymorphichelpers).
+ */
 import { flag, type KubectlCommand } from "../command.ts";
 import { objectName } from "../connection/discovery.ts";
 import { Page } from "../describers/page.ts";
