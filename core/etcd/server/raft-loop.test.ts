@@ -322,7 +322,8 @@ describe("raft loop", () => {
       timers.lateMs = 60_000;
       for (const set = timers.set; timers.set === set;) await manual.advance(100).then(hear);
       timers.lateMs = 0;
-      await manual.advance(60_700);
+      for (const set = timers.set; timers.set === set;) await manual.advance(100);
+      await manual.advance(300);
       expect(loop.status().softState.role).toBe("StateFollower");
     });
 
