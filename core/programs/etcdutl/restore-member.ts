@@ -21,9 +21,10 @@ import { Wal } from "../../etcd/wal/wal.ts";
 import { readKeys } from "./snapshot-keys.ts";
 
 export const DIGEST_BYTES = 32;
-const COPY_BYTES = 1024 * 1024;
+/** So little is written on the spot, into a file that has the room. */
+const COPY_BYTES = 64 * 1024;
 /** Handed to the disk while the next so many come. */
-const SYNC_BYTES = 8 * COPY_BYTES;
+const SYNC_BYTES = 8 * 1024 * 1024;
 
 /** The snapshot is damaged, or no snapshot. */
 export class SnapshotError extends Error {}
@@ -50,32 +51,28 @@ const number64 = (value: number): Buffer => {
   return bytes;
 };
 
-/** Its failure is told where it is awaited. */
-function awaitedLater(work: Promise<void>): Promise<void> {
-  work.catch(() => undefined);
-  return work;
-}
-
 /**
- * The SHA-256 of the first `length` bytes, which are copied. Hashing takes longest, so this thread never waits: it reads by itself, other
- * threads write, and the disk gets its work early.
+ * The SHA-256 of the first `length` bytes, which are copied. Only the syncs go to other threads: with reads and writes there it is no quicker,
+ * and on a busy machine slower by half.
  */
 async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Promise<Buffer> {
   const digest = createHash("sha256");
-  const chunks = Array.from({ length: 2 }, () => ({ room: Buffer.allocUnsafeSlow(COPY_BYTES), written: Promise.resolve() }));
-  let synced = Promise.resolve();
-  for (let offset = 0, turn = 0; offset < length; offset += COPY_BYTES, turn++) {
-    const chunk = chunks[turn % chunks.length]!;
-    await chunk.written;
-    const bytes = chunk.room.subarray(0, length - offset);
+  const room = Buffer.allocUnsafeSlow(COPY_BYTES);
+  let syncing = Promise.resolve();
+  await copy.allocate(length);
+  for (let offset = 0; offset < length; offset += COPY_BYTES) {
+    const bytes = room.subarray(0, length - offset);
     const count = source.readSync(bytes, offset);
     if (count < bytes.length) throw new SnapshotError(`${source.path}: unexpected end at offset ${offset + count}, expected ${length} bytes`);
-    chunk.written = awaitedLater(copy.write([bytes], offset));
     digest.update(bytes);
-    if (offset > 0 && offset % SYNC_BYTES === 0) synced = awaitedLater(synced.then(() => copy.datasync()));
+    await copy.write([bytes], offset);
+    if (offset === 0 || offset % SYNC_BYTES !== 0) continue;
+    await syncing;
+    syncing = copy.datasync();
+    // a failure is told where it is awaited
+    syncing.catch(() => undefined);
   }
-  for (const { written } of chunks) await written;
-  await synced;
+  await syncing;
   return digest.digest();
 }
 
