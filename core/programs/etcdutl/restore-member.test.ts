@@ -18,7 +18,7 @@ const lateWriter: Disk = {
   async open(path, mode) {
     const file = await nodeDisk.open(path, mode);
     const write = file.write.bind(file);
-    file.write = (...args) => pause(10).then(() => write(...args));
+    file.write = (...args) => pause(2).then(() => write(...args));
     return file;
   },
 };
