@@ -5,12 +5,14 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, it, onTestFinished } from "vitest";
 import { openBackend } from "../../etcd/backend/open-backend.ts";
+import { BboltError } from "../../etcd/bbolt/errors.ts";
+import { Database } from "../../etcd/bbolt/database.ts";
 import { bootstrapMembers, parseInitialCluster } from "../../etcd/membership/initial-cluster.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
-import type { Disk } from "../../ground/platform/disk.ts";
+import { type Disk, DiskError } from "../../ground/platform/disk.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { restoreMember } from "./restore-member.ts";
+import { restoreMember, type RestorePlan } from "./restore-member.ts";
 
 /** It looks at what it is to write only when reading has had time to run ahead. */
 const lateWriter: Disk = {
@@ -23,7 +25,7 @@ const lateWriter: Disk = {
   },
 };
 
-it("restores every byte of a snapshot of many chunks, where writing is slower than reading", async () => {
+async function snapshotOfManyChunks(): Promise<{ plan: RestorePlan; values: Buffer[] }> {
   const folder = await mkdtemp(join(tmpdir(), "restore-"));
   onTestFinished(() => rm(folder, { recursive: true }));
   const snapshot = join(folder, "snapshot.db");
@@ -36,10 +38,32 @@ it("restores every byte of a snapshot of many chunks, where writing is slower th
 
   const members = bootstrapMembers(parseInitialCluster("m1=http://localhost:2380"), "token");
   const [snapDir, walDir] = [join(folder, "member", "snap"), join(folder, "member", "wal")];
-  await restoreMember(lateWriter, nodeClock, { snapshot, snapDir, walDir, members, self: members[0]!, skipHashCheck: false, bump: 0 }, () => undefined);
+  return { plan: { snapshot, snapDir, walDir, members, self: members[0]!, skipHashCheck: false, bump: 0 }, values };
+}
 
-  const restored = await openBackend(nodeDisk, nodeClock, join(snapDir, "db"), { readOnly: true });
+it("restores every byte of a snapshot of many chunks, where writing is slower than reading", async () => {
+  const { plan, values } = await snapshotOfManyChunks();
+  await restoreMember(lateWriter, nodeClock, plan, () => undefined);
+
+  const restored = await openBackend(nodeDisk, nodeClock, join(plan.snapDir, "db"), { readOnly: true });
   const equal = values.map((value, at) => restored.get("key", encodeRevision(at + 2, 0))?.equals(value));
   await restored.close();
   expect(equal).toEqual(values.map(() => true));
+});
+
+it("leaves no database that opens where the disk is full halfway", async () => {
+  const { plan } = await snapshotOfManyChunks();
+  const full: Disk = {
+    ...nodeDisk,
+    async open(path, mode) {
+      const file = await nodeDisk.open(path, mode);
+      const write = file.write.bind(file);
+      file.write = (buffers, at) => (at < 3_000_000 ? write(buffers, at) : Promise.reject(new DiskError("write", path, "ENOSPC", "no space left on device")));
+      return file;
+    },
+  };
+  await expect(restoreMember(full, nodeClock, plan, () => undefined)).rejects.toThrow("no space left on device");
+  const path = join(plan.snapDir, "db");
+  await expect(Database.open(nodeDisk, path, { readOnly: true }).then((database) => database.close())).rejects.toThrow(BboltError);
+  await expect(openBackend(nodeDisk, nodeClock, path).then((backend) => backend.close())).rejects.toThrow(BboltError);
 });

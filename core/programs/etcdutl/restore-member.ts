@@ -23,6 +23,8 @@ import { readKeys } from "./snapshot-keys.ts";
 export const DIGEST_BYTES = 32;
 /** So little is written on the spot, into a file that has the room. */
 const COPY_BYTES = 64 * 1024;
+/** Both meta pages, of the largest size. They are written last: the copy has its whole length from the start, and is not to open with holes. */
+const HEAD_BYTES = 2 * 64 * 1024;
 /** Handed to the disk while the next so many come. */
 const SYNC_BYTES = 8 * 1024 * 1024;
 
@@ -58,6 +60,7 @@ const number64 = (value: number): Buffer => {
 async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Promise<Buffer> {
   const digest = createHash("sha256");
   const room = Buffer.allocUnsafeSlow(COPY_BYTES);
+  const head: Buffer[] = [];
   let syncing = Promise.resolve();
   await copy.allocate(length);
   for (let offset = 0; offset < length; offset += COPY_BYTES) {
@@ -65,7 +68,8 @@ async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Pr
     const count = source.readSync(bytes, offset);
     if (count < bytes.length) throw new SnapshotError(`${source.path}: unexpected end at offset ${offset + count}, expected ${length} bytes`);
     digest.update(bytes);
-    await copy.write([bytes], offset);
+    if (offset < HEAD_BYTES) head.push(Buffer.from(bytes));
+    else await copy.write([bytes], offset);
     if (offset === 0 || offset % SYNC_BYTES !== 0) continue;
     await syncing;
     syncing = copy.datasync();
@@ -73,6 +77,7 @@ async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Pr
     syncing.catch(() => undefined);
   }
   await syncing;
+  await copy.write(head, 0);
   return digest.digest();
 }
 
