@@ -118,6 +118,27 @@ function quiet(parts: Partial<RaftLoopListener>): RaftLoopListener {
   };
 }
 
+interface Ticking {
+  readonly manual: ManualClock;
+  readonly loop: RaftLoop;
+  /** how many were set, and how late those fire that are set from now on */
+  readonly timers: { set: number; lateMs: number };
+}
+
+/** One of two voters, which ticks every 100 ms of a clock that the test moves. */
+function ticking(lateMs: number): Ticking {
+  const manual = new ManualClock();
+  const timers = { set: 0, lateMs };
+  const after = (ms: number, fire: () => void) => (timers.set++, manual.after(ms + timers.lateMs, fire));
+  const clock = { now: () => manual.now(), monotonic: () => manual.monotonic(), after };
+  const storage = new MemoryStorage();
+  const loop = new RaftLoop({ node: lone(storage, [1n, 2n]), storage, log: { save: () => Promise.resolve() }, clock, heartbeatMs: 100, soon: queueMicrotask });
+  loop.listen(quiet({}));
+  loop.start();
+  onTestFinished(() => loop.stop());
+  return { manual, loop, timers };
+}
+
 describe("raft loop", () => {
   let folder: string;
   let members: Map<bigint, Member>;
@@ -245,51 +266,22 @@ describe("raft loop", () => {
   });
 
   it("timers that fire late do not slow raft's clock, and a pause is not made up for", async () => {
-    const manual = new ManualClock();
-    let lateMs = 3;
-    const clock = { now: () => manual.now(), monotonic: () => manual.monotonic(), after: (ms: number, fire: () => void) => manual.after(ms + lateMs, fire) };
-    const storage = new MemoryStorage();
-    const loop = new RaftLoop({
-      node: lone(storage, [1n, 2n]),
-      storage,
-      log: { save: () => Promise.resolve() },
-      clock,
-      heartbeatMs: 100,
-      soon: (run) => void setImmediate(run),
-    });
-    loop.listen(quiet({}));
+    const { manual, loop, timers } = ticking(3);
     const begun = manual.monotonic();
-    loop.start();
     await manual.advance(950);
     expect(loop.lastTick - begun).toBe(903);
     expect(loop.status().electionElapsed).toBe(9);
-    lateMs = 350;
+    timers.lateMs = 350;
     await manual.advance(500);
-    lateMs = 3;
+    timers.lateMs = 3;
     await manual.advance(500);
     expect(loop.status().electionElapsed).toBeLessThan(17);
-    await loop.stop();
   });
 
   describe("a follower that hears its leader", () => {
     /** Its election is due after ten ticks. It has heard the leader 30 ms after each of its first twenty. */
-    async function following(): Promise<{ manual: ManualClock; loop: RaftLoop; hear: () => void; timers: { set: number; lateMs: number } }> {
-      const manual = new ManualClock();
-      const timers = { set: 0, lateMs: 0 };
-      const after = (ms: number, fire: () => void) => (timers.set++, manual.after(ms + timers.lateMs, fire));
-      const clock = { now: () => manual.now(), monotonic: () => manual.monotonic(), after };
-      const storage = new MemoryStorage();
-      const loop = new RaftLoop({
-        node: lone(storage, [1n, 2n]),
-        storage,
-        log: { save: () => Promise.resolve() },
-        clock,
-        heartbeatMs: 100,
-        soon: queueMicrotask,
-      });
-      loop.listen(quiet({}));
-      loop.start();
-      onTestFinished(() => loop.stop());
+    async function following(): Promise<Ticking & { hear: () => void }> {
+      const { manual, loop, timers } = ticking(0);
       const hear = (): void => loop.step(Message.create({ type: MessageType.MsgHeartbeat, from: 2n, to: 1n, term: 1 }));
       await manual.advance(30);
       for (let beat = 0; beat < 20; beat++) {
