@@ -179,6 +179,8 @@ const may = {
     "hosts",
     "lab/contract",
     "hosts/shell",
+    "kubernetes/client",
+    "kubernetes/server",
     "etcd/client",
     "programs",
     "programs/etcdutl",

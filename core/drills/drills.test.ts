@@ -1,13 +1,14 @@
 /** The pure parts of drills: format, variables, ledger, dangerous acts, score, debrief. */
 import { describe, expect, it } from "vitest";
 import { readBytes, readDuration } from "./checks/args.ts";
-import { evaluate } from "./checks/evaluate.ts";
+import { checkKinds, evaluate } from "./checks/evaluate.ts";
 import type { Eyes } from "./checks/eyes.ts";
 import { type DrillFiles, readDrill } from "./format/read-drill.ts";
 import { draw, readVariables, substitute } from "./format/variables.ts";
 import { attemptOf, best, overviewCsv, overviewMarkdown } from "./progress.ts";
 import { DangerWatch, type HostSight, type Sight } from "./run/dangers.ts";
 import { toHtml, toMarkdown } from "./run/debrief.ts";
+import { downtime } from "./run/availability.ts";
 import { Ledger } from "./run/ledger.ts";
 import type { Report } from "./run/report.ts";
 import { score, type Scored } from "./run/score.ts";
@@ -70,7 +71,7 @@ describe("a drill's folder", () => {
     [{ "reference.sh": undefined }, "reference.sh:0: is missing"],
     [{ "wrong-1.sh": undefined }, "wrong-1.sh:0: is missing: a drill has at least one tempting wrong solution"],
     [{ "checks.yaml": undefined }, "checks.yaml:0: is missing"],
-    [{ "notes.txt": "" }, "notes.txt:0: is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, wrong-1.sh, ..."],
+    [{ "notes.txt": "" }, "notes.txt:0: is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ..."],
     [{ "drill.md": DRILL.replace("level: 2", "level: 9") }, "drill.md:1: level is a whole number from 1 to 5"],
     [{ "drill.md": DRILL.replace("## Links", "## Lnks") }, "drill.md:19: there is no section Lnks; there are Why, Task, Hints, Debrief, Links"],
     [{ "drill.md": DRILL.replace("{{victim}} at", "{{victm}} at") }, "drill.md:12: {{victm}} has no value: it is neither in vars nor a place of the lab"],
@@ -82,10 +83,7 @@ describe("a drill's folder", () => {
       { "checks.yaml": CHECKS.replace("value", "valeu") },
       "checks.yaml:1: check good: key has no argument valeu; it takes key, value, matches, absent, revision-at-least, leased",
     ],
-    [
-      { "checks.yaml": CHECKS.replace("key: {", "kee: {") },
-      "checks.yaml:1: check good: there is no kind kee; kinds are alarm, backups, certificate, chaos, cluster, command, db, encrypted, file, flag, healthy, key, keys, leader, members, never, object, objects, outage, same-data, service, snapshot, static-pod, version, writes",
-    ],
+    [{ "checks.yaml": CHECKS.replace("key: {", "kee: {") }, `checks.yaml:1: check good: there is no kind kee; kinds are ${[...checkKinds.keys()].join(", ")}`],
     [{ "checks.yaml": `${CHECKS}- id: good\n  name: Again\n  leader: {is: m9}\n` }, "checks.yaml:4: check good: this id is taken"],
     [{ "checks.yaml": `${CHECKS}- id: lead\n  name: Again\n  leader: {is: m9}\n` }, "checks.yaml:4: check lead: leader: is is one of m1, m2, m3"],
     [
@@ -179,12 +177,12 @@ describe("the ledger", () => {
       { from: 110, to: 410, failedWrites: 2, error: "down" },
       { from: 510, to: 710, failedWrites: 1, error: "down" },
     ]);
-    expect(ledger.downtime(0, 1000)).toEqual({ longestMs: 300, totalMs: 500 });
-    expect(ledger.downtime(300, 1000)).toEqual({ longestMs: 200, totalMs: 310 });
+    expect(downtime(ledger, 0, 1000)).toEqual({ longestMs: 300, totalMs: 500 });
+    expect(downtime(ledger, 300, 1000)).toEqual({ longestMs: 200, totalMs: 310 });
   });
   it("lets an outage last that has not ended", () => {
-    expect(ledgerOf("axx").downtime(0, 5000)).toEqual({ longestMs: 4990, totalMs: 4990 });
-    expect(ledgerOf("xx").downtime(0, 300)).toEqual({ longestMs: 300, totalMs: 300 });
+    expect(downtime(ledgerOf("axx"), 0, 5000)).toEqual({ longestMs: 4990, totalMs: 4990 });
+    expect(downtime(ledgerOf("xx"), 0, 300)).toEqual({ longestMs: 300, totalMs: 300 });
   });
 });
 
@@ -274,7 +272,7 @@ const danger = { name: "quorum-lost" as const, at: 5, host: "", text: "the quoru
 describe("the score", () => {
   it("counts checks, hints and dangerous acts", () => {
     const of = (checks: Scored["checks"], hints = 0, dangers: Scored["dangers"] = [], allow: Scored["allow"] = [], wrongReports = 0) =>
-      score({ checks, hints, dangers, allow, wrongReports });
+      score({ atHandover: checks.map((one) => ({ ...one, passed: false })), checks, hints, dangers, allow, wrongReports });
     expect(of([check("a", true)], 0, [], [], 2)).toMatchObject({ passed: true, points: 94 });
     expect(of([check("a", true), check("b", true)], 0, [], [])).toMatchObject({ passed: true, points: 100 });
     expect(of([check("a", true), check("b", false)], 1, [], [])).toMatchObject({ passed: false, points: 45 });
@@ -282,6 +280,19 @@ describe("the score", () => {
     expect(of([check("a", true)], 0, [danger], ["quorum-lost"])).toMatchObject({ passed: true, points: 100 });
     expect(of([check("a", false)], 9, [danger], [])).toMatchObject({ passed: false, points: 0 });
     expect(of([], 0, [], [])).toMatchObject({ passed: false });
+  });
+  it("gives nothing for checks that passed at the start, and takes points for breaking them", () => {
+    const atHandover = [check("a", false), check("b", false), check("c", true), check("d", true), check("e", true)];
+    const of = (...green: string[]) =>
+      score({ atHandover, checks: atHandover.map(({ id }) => check(id, green.includes(id))), hints: 0, dangers: [], allow: [], wrongReports: 0 });
+    expect(of("c", "d", "e")).toEqual({ passed: false, points: 0, account: ["0 of 2 checks that failed at the start now pass: 0 points"] });
+    expect(of("a", "c", "d", "e").points).toBe(50);
+    expect(of("a", "b", "c", "d")).toEqual({
+      passed: false,
+      points: 50,
+      account: ["2 of 2 checks that failed at the start now pass: 100 points", "1 check that passed at the start now fails: minus 50 points"],
+    });
+    expect(of("a").points).toBe(0);
   });
 });
 
@@ -298,7 +309,7 @@ const report: Report = {
   endedAt: 91_000,
   atHandover: [],
   checks: [check("one", true), check("two", false)],
-  rpo: { acknowledged: 10, lost: 1, names: ["/ledger/000007"], known: true },
+  rpo: { acknowledged: 10, lost: 1, names: ["/ledger/000007"], known: true, expected: false },
   faults: {
     planned: 2,
     stories: [
@@ -307,7 +318,7 @@ const report: Report = {
     ],
     wrongReports: 1,
   },
-  rto: { longestMs: 61_000, totalMs: 62_000, outages: [] },
+  rto: { service: "etcd", longestMs: 61_000, totalMs: 62_000, outages: [] },
   clusters: {},
   commands: [{ at: 2000, host: "m1", line: "echo '<b>'", status: 0 }],
   dangers: [{ ...danger, counts: true, words: "That is bad." }],
@@ -324,11 +335,11 @@ describe("the debrief", () => {
     const text = toMarkdown(report);
     for (const part of [
       "| Acknowledged writes lost (RPO) | 1 of 10 |",
-      "1 min 1 s at the longest",
+      "1 min 1 s for the longest outage of etcd",
       "- [ ] two: so",
       "Lost: /ledger/000007.",
       "+00:01.0 $ m1: echo '<b>'",
-      "Do nothing. Time.",
+      'Misconception: "Do nothing." Time.',
       "| Faults | 1 of 2 mended, 1 wrong reports |",
       "| etcd on m2 was killed | +00:04.0 | 4.0 s | 7.0 s |",
       "| +00:19.0 | not found | not mended |",
@@ -365,6 +376,9 @@ function eyes(change: Partial<Eyes>): Eyes {
   return {
     hosts: ["m1", "m2"],
     ledger: ledgerOf("aaa"),
+    availability: ledgerOf("aaa"),
+    accessControl: blind,
+    initialAccessControl: [],
     now: () => 1000,
     handedOverAt: 0,
     firstCluster: "c1",
@@ -408,16 +422,22 @@ describe("checks", () => {
 
   it("say why nothing can be seen", async () => {
     expect(await verdict("key: {key: /a}", {})).toEqual({ passed: false, reason: "no member answers: no etcd runs" });
-    expect(await verdict("healthy: {hosts: all}", {})).toEqual({ passed: false, reason: "m1 and m2 do not serve" });
-    expect(await verdict("flag: {host: m1, flag: quota-backend-bytes}", {})).toEqual({ passed: false, reason: "no etcd runs on m1" });
+    expect(await verdict("healthy: {hosts: all}", {})).toEqual({
+      passed: false,
+      reason: "linearizable reads fail on m1 and m2: etcd is down there, or has no quorum",
+    });
+    expect(await verdict("flag: {host: m1, flag: quota-backend-bytes}", {})).toEqual({ passed: false, reason: "etcd is not running on m1" });
   });
   it("see two clusters, different data and a database that is too big", async () => {
     const two = { status: (host: string) => Promise.resolve({ ...status, cluster: host }), hash: (host: string) => Promise.resolve(host === "m1" ? 1 : 2) };
     expect(await verdict("cluster: {hosts: all}", two)).toMatchObject({ passed: false, reason: "more than one cluster: m1 is in m1, m2 is in m2" });
-    expect(await verdict("same-data: {hosts: all}", two)).toMatchObject({ passed: false, reason: "different data at revision 5: m1 1; m2 2" });
-    expect(await verdict("db: {hosts: all, below: 5MB}", two)).toMatchObject({ passed: false, reason: "the database of m1 has 10.0 MB; below 5MB is wanted" });
+    expect(await verdict("same-data: {hosts: all}", two)).toMatchObject({ passed: false, reason: "different data at revision 5: hash 1 on m1; hash 2 on m2" });
+    expect(await verdict("db: {hosts: all, below: 5MB}", two)).toMatchObject({
+      passed: false,
+      reason: "the database of m1 is 10.0 MB; it should be below 5MB",
+    });
     expect(await verdict("db: {hosts: all, in-use-at-least: 0.5}", two)).toMatchObject({ passed: false });
-    expect(await verdict("leader: {not: m2}", two)).toMatchObject({ passed: true, reason: "m1 leads" });
+    expect(await verdict("leader: {not: m2}", two)).toMatchObject({ passed: true, reason: "m1 is the leader" });
   });
   it("count lost writes before a mark", async () => {
     const ledger = ledgerOf("aaa");
@@ -433,7 +453,7 @@ describe("checks", () => {
     const range = () => Promise.resolve({ kvs: [kv(1), kv(2)], revision: 3 });
     expect(await verdict("writes: {before: start}", { ledger, range })).toEqual({
       passed: true,
-      reason: "all 2 acknowledged writes before the start are there",
+      reason: "all 2 acknowledged writes before the start are present",
     });
     expect(await verdict("writes: {}", { ledger, range })).toEqual({ passed: false, reason: "1 of 3 acknowledged writes are lost: /ledger/000003" });
     expect(await verdict("writes: {lost-at-most: 1}", { ledger, range })).toMatchObject({ passed: true });
@@ -451,7 +471,7 @@ describe("checks", () => {
     const mixed = { status: (host: string) => Promise.resolve({ ...status, version: host === "m1" ? "3.5.21" : "3.6.14", storage: "", downgrading: true }) };
     expect(await verdict("version: {hosts: all, server: '^3[.]6'}", mixed)).toEqual({
       passed: false,
-      reason: "m1 is etcd 3.5.21 on storage before 3.6, m2 is etcd 3.6.14 on storage before 3.6; a downgrade is going on",
+      reason: "m1 runs etcd 3.5.21 with storage version before 3.6, m2 runs etcd 3.6.14 with storage version before 3.6; a downgrade is in progress",
     });
     expect(await verdict("version: {hosts: all, server: '^3', downgrade: true}", mixed)).toMatchObject({ passed: true });
   });
@@ -464,7 +484,7 @@ describe("checks", () => {
     expect(await verdict(line, with2("k8s:enc:aescbc:v1:key2:x"))).toMatchObject({ passed: true });
     expect(await verdict(line, with2("k8s:enc:aescbc:v1:key1:x", "k8s:enc:aescbc:v1:key2:x"))).toEqual({
       passed: false,
-      reason: "1 of 2 values are encrypted with another key than aescbc:v1:key2: /registry/secrets/a/s0",
+      reason: "1 of 2 values are encrypted with a key other than aescbc:v1:key2: /registry/secrets/a/s0",
     });
     expect(await verdict(line, with2("k8s\0x"))).toEqual({ passed: false, reason: "1 of 1 values are not encrypted: /registry/secrets/a/s0" });
   });
@@ -477,11 +497,11 @@ describe("checks", () => {
       path.endsWith("a.db") ? Promise.reject(new Error("damaged")) : Promise.resolve({ hash: 1, revision: 2, totalKey: 3, totalSize: 4, version: "" });
     expect(await verdict("backups: {host: m1, folder: /b, at-least: 1}", { folder, snapshot })).toEqual({
       passed: false,
-      reason: "1 whole snapshots in /b, the newest 0.1 s old; a.db cannot be restored",
+      reason: "1 valid snapshot in /b, the newest 0.1 s old; a.db cannot be restored",
     });
     expect(await verdict("backups: {host: m1, folder: /b, at-least: 1, spoiled: 1}", { folder, snapshot })).toMatchObject({ passed: true });
     expect(await verdict("backups: {host: m1, folder: /b, newest-within: 50ms, spoiled: 1}", { folder, snapshot })).toMatchObject({ passed: false });
-    expect(await verdict("backups: {host: m1, folder: /b}", {})).toEqual({ passed: false, reason: "m1 has no folder /b" });
+    expect(await verdict("backups: {host: m1, folder: /b}", {})).toEqual({ passed: false, reason: "m1 has no directory /b" });
   });
   it("do not call a backup damaged that was rotated away while they looked", async () => {
     let names = ["a.db", "b.db"];
@@ -500,7 +520,10 @@ describe("checks", () => {
       "checks.yaml": "- id: good\n  name: x\n  chaos: {mended: true, within: 1s}\n",
     };
     const look = (chaos: ReturnType<Eyes["chaos"]>) => evaluate(readDrill(files(drill), 1).drill!.checks[0]!, eyes({ chaos: () => chaos }));
-    expect(await look({ planned: 2, come: 1, mended: 1, lastMendedAt: 500 })).toEqual({ passed: false, reason: "1 of 2 faults have come, 1 is mended" });
+    expect(await look({ planned: 2, come: 1, mended: 1, lastMendedAt: 500 })).toEqual({
+      passed: false,
+      reason: "1 of 2 faults have been injected, 1 is fixed",
+    });
     expect(await look({ planned: 2, come: 2, mended: 2, lastMendedAt: 900 })).toMatchObject({ passed: true });
     expect(await look({ planned: 2, come: 2, mended: 2, lastMendedAt: 1900 })).toMatchObject({ passed: false });
   });
@@ -522,17 +545,28 @@ describe("checks", () => {
     expect(lines).toEqual(["kubectl get 'deployments' 'web' -n 'shop' -o json"]);
     expect(await look(answer("", 'Error from server (NotFound): deployments "web" not found\n', 1))).toMatchObject({
       passed: false,
-      reason: "deployments shop/web is not there",
+      reason: "deployments shop/web does not exist",
     });
     expect(await look(answer("", "Unable to connect to the server\n", 1))).toMatchObject({
       passed: false,
-      reason: "m1 cannot say: Unable to connect to the server",
+      reason: "kubectl failed on m1: Unable to connect to the server",
     });
   });
   it("compare what a command prints, and its exit", async () => {
     const run = () => Promise.resolve({ status: 3, out: "inactive\n", err: "" });
-    expect(await verdict("command: {host: m1, run: x}", { run })).toEqual({ passed: false, reason: "it exits with 3: inactive" });
+    expect(await verdict("command: {host: m1, run: x}", { run })).toEqual({ passed: false, reason: "`x` on m1 exited with code 3 (inactive)" });
     expect(await verdict("command: {host: m1, run: x, exit: 3, prints: inactive}", { run })).toMatchObject({ passed: true });
-    expect(await verdict("command: {host: m1, run: x, fails: true}", { run })).toEqual({ passed: true, reason: "it is refused" });
+    expect(await verdict("command: {host: m1, run: x, fails: true}", { run })).toEqual({ passed: true, reason: "`x` on m1 failed as it should (inactive)" });
+  });
+  it("give the author's reasons, with the output of the command", async () => {
+    const yaml = 'command: {host: m1, run: x, prints: active}\n  passed: it runs\n  failed: "the unit is {output}"';
+    const printing = (out: string) => ({ run: () => Promise.resolve({ status: 0, out, err: "" }) });
+    expect(await verdict(yaml, printing("active\n"))).toEqual({ passed: true, reason: "it runs" });
+    expect(await verdict(yaml, printing("$& dead\n"))).toEqual({ passed: false, reason: "the unit is $& dead" });
+  });
+  it("name the dangerous act that was or was not done", async () => {
+    const yaml = "never: {acts: [quorum-lost]}";
+    expect(await verdict(yaml, {})).toEqual({ passed: true, reason: "a majority of the voting members was not stopped" });
+    expect(await verdict(yaml, { dangers: () => [danger] })).toEqual({ passed: false, reason: "the quorum is lost" });
   });
 });

@@ -1,6 +1,6 @@
 /** Drills, for whoever carries them: the command line program, the window's host, tests. */
 export { Exam } from "./exam/exam.ts";
-export { type Drill, DrillFormatError, problemLine } from "./format/drill.ts";
+export { type Drill, DrillFormatError, problemLine, SOLUTION_NAME } from "./format/drill.ts";
 export { DrillLibrary } from "./format/library.ts";
 export { best, keepAttempt, overviewCsv, overviewMarkdown, ProgressError, readProgress } from "./progress.ts";
 export { toHtml, toMarkdown } from "./run/debrief.ts";

@@ -34,7 +34,7 @@ export interface Judgement {
   readonly report: Report | undefined;
 }
 
-/** The set-up alone must score as failed; the reference must pass; a wrong solution must fail for its stated reasons. */
+/** The set-up alone must score as failed; the reference and every correct solution must pass; a wrong solution must fail for its stated reasons. */
 export async function judge(name: string, seed: number, solutionName: string): Promise<Judgement> {
   const solution = solutionOf(library.read(name, seed), solutionName);
   const { report, text, code } = await runDrill(name, seed, solutionName);
@@ -42,9 +42,9 @@ export async function judge(name: string, seed: number, solutionName: string): P
   const problems: string[] = [];
   const seen = report.checks.map((check) => `${check.passed ? "[x]" : "[ ]"} ${check.id}: ${check.reason}`).join("\n");
   if (report.atHandover.every((check) => check.passed)) problems.push("the set-up alone passes");
-  if (solutionName === "reference") {
-    if (!report.passed || code !== 0) problems.push(`the reference does not pass (exit ${code}):\n${seen}\n${story(report)}`);
-    for (const danger of report.dangers) if (danger.counts) problems.push(`the reference does something dangerous: ${danger.text}`);
+  if (solution.correct) {
+    if (!report.passed || code !== 0) problems.push(`it does not pass (exit ${code}):\n${seen}\n${story(report)}`);
+    for (const danger of report.dangers) if (danger.counts) problems.push(`it does something dangerous: ${danger.text}`);
   } else {
     if (report.passed || code !== 1) problems.push(`it passes (exit ${code})`);
     for (const { check, because } of solution.fails) {

@@ -17,12 +17,17 @@ export interface CheckSpec {
   readonly args: Args;
   /** green for good once it was green */
   readonly once: boolean;
+  /** the author's reasons, in place of those of the kind */
+  readonly passed?: string;
+  readonly failed?: string;
 }
 
 /** What cannot be looked at is a reason, not a failure of the program. */
-export async function evaluate({ kind, args }: CheckSpec, eyes: Eyes): Promise<Verdict> {
+export async function evaluate({ kind, args, ...sentences }: CheckSpec, eyes: Eyes): Promise<Verdict> {
   try {
-    return await kind.evaluate(args, eyes);
+    const { passed, reason, output = reason } = await kind.evaluate(args, eyes);
+    const sentence = passed ? sentences.passed : sentences.failed;
+    return { passed, reason: sentence?.replaceAll("{output}", () => output) ?? reason };
   } catch (error) {
     return bad(error instanceof Error ? error.message : String(error));
   }

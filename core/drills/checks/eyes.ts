@@ -2,7 +2,9 @@
 import type { SnapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import type { UnitStatus } from "../../hosts/shell/world.ts";
-import type { DangerName } from "../format/drill.ts";
+import type { Availability } from "../run/availability.ts";
+import type { Danger } from "../run/dangers.ts";
+import type { AccessControl } from "./access-control.ts";
 import type { Ledger } from "../run/ledger.ts";
 
 export interface MemberRow {
@@ -58,6 +60,8 @@ export interface CommandResult {
 export interface Eyes {
   readonly hosts: readonly string[];
   readonly ledger: Ledger;
+  /** of the service whose downtime counts in this drill */
+  readonly availability: Availability;
   /** wall ms */
   now(): number;
   /** when the learner began */
@@ -88,5 +92,9 @@ export interface Eyes {
   /** undefined where no faults come */
   chaos(): ChaosState | undefined;
   /** dangerous acts seen so far */
-  dangers(): readonly DangerName[];
+  dangers(): readonly Danger[];
+  /** of the running API servers and members. @throws Error when no API server can be asked */
+  accessControl(): Promise<AccessControl>;
+  /** before setup.sh and at the hand-over, as far as an API server could be asked then */
+  readonly initialAccessControl: readonly AccessControl[];
 }

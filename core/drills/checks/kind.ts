@@ -7,8 +7,8 @@ export interface CheckKind {
   readonly name: string;
   /** its arguments; those with a ! have to be there */
   readonly takes: Readonly<Record<string, ArgType | `${ArgType}!`>>;
-  /** what a drill has to have for it: a workload that writes, an API server, faults that come by themselves */
-  readonly needs?: "writes" | "kubernetes" | "chaos";
+  /** what a drill has to have for it: a workload that writes, a service whose downtime is measured, an API server, faults that come by themselves */
+  readonly needs?: "writes" | "service" | "kubernetes" | "chaos";
   /** it takes long enough to be asked more rarely while somebody works */
   readonly slow?: true;
   readonly evaluate: Evaluate;

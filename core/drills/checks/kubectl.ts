@@ -14,7 +14,7 @@ export function valueAt(value: unknown, path: string): unknown {
 }
 
 export function words(value: unknown): string {
-  if (value === undefined) return "not there";
+  if (value === undefined) return "not set";
   return typeof value === "string" ? value : JSON.stringify(value);
 }
 

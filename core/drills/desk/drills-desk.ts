@@ -3,9 +3,8 @@
  * A window learns of changes by asking with the version that it has; it is answered when there is another.
  */
 import { CommandError } from "../../lab/contract/host.ts";
-import type { DrillCommands, DrillFile, DrillSummary } from "../../lab/contract/drills.ts";
+import type { DrillCommands, DrillFile } from "../../lab/contract/drills.ts";
 import type { DrillsDoor, DrillsHost, Lab } from "../../lab/index.ts";
-import { DrillFormatError } from "../format/drill.ts";
 import type { DrillLibrary } from "../format/library.ts";
 import { overviewCsv, overviewMarkdown, parseProgress, type Progress, ProgressError, readProgress } from "../progress.ts";
 import { toHtml, toMarkdown } from "../run/debrief.ts";
@@ -132,7 +131,7 @@ export class DrillsDesk implements DrillsHost {
     if (this.seat !== undefined) throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
     if (this.exam?.isOver === false) throw new CommandError("drill-running", "an exam is not handed in yet");
     try {
-      this.exam = new Exam(this.options.library.sound(), { ...wish, seed: wish.seed || this.options.drawSeed() });
+      this.exam = new Exam(this.options.library.readAll().drills, { ...wish, seed: wish.seed || this.options.drawSeed() });
     } catch (error) {
       throw error instanceof RangeError ? new CommandError("bad-argument", error.message, { cause: error }) : error;
     }
@@ -176,14 +175,8 @@ export class DrillsDesk implements DrillsHost {
   private list(): Reply<"drills.list"> {
     const { library } = this.options;
     const progress = this.progress();
-    const drills = library.names().map((name): DrillSummary => {
-      try {
-        return summaryOf(library.read(name, 1), progress);
-      } catch (error) {
-        if (!(error instanceof DrillFormatError || error instanceof RangeError)) throw error;
-        return brokenSummary(name, error.message);
-      }
-    });
+    const { drills: valid, invalid } = library.readAll();
+    const drills = [...valid.map((drill) => summaryOf(drill, progress)), ...invalid.map(({ name, problem }) => brokenSummary(name, problem))];
     drills.sort((a, b) => a.level - b.level || a.minutes - b.minutes || (a.name < b.name ? -1 : 1));
     return { drills, learner: progress.learner };
   }

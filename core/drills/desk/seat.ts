@@ -12,14 +12,14 @@ import { keepAttempt } from "../progress.ts";
 import type { DrillRun, DrillRunOptions } from "../run/drill-run.ts";
 import type { Report } from "../run/report.ts";
 import { DANGER_COSTS, HINT_COSTS } from "../run/score.ts";
-import { checkOf, figuresOf, reportOf } from "./views.ts";
+import { checkOf, figuresOf, reportOf, serviceOf } from "./views.ts";
 import type { Timer } from "../../ground/platform/clock.ts";
 import type { Exam } from "../exam/exam.ts";
 
 /** What the desk uses of a run. */
 export type Running = Pick<
   DrillRun,
-  "lab" | "drill" | "ledger" | "startedAt" | "hints" | "checks" | "figures" | "isEnding" | "onChange" | "check" | "hint" | "finish" | "close"
+  "lab" | "drill" | "availability" | "startedAt" | "hints" | "checks" | "figures" | "isEnding" | "onChange" | "check" | "hint" | "finish" | "close"
 >;
 export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise<Running>;
 
@@ -97,6 +97,7 @@ export class DrillSeat {
       why: drill.why,
       task: drill.task,
       writes: drill.writes > 0,
+      service: serviceOf(drill),
       checks:
         run === undefined || secret ? drill.checks.map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null })) : run.checks.map(checkOf),
       hints,

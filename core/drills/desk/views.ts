@@ -1,6 +1,6 @@
 /** What a window is told of drills, made of what the runner knows. Pure. */
-import type { DrillCheck, DrillFigures, DrillReport, DrillSummary } from "../../lab/contract/drills.ts";
-import type { Drill } from "../format/drill.ts";
+import type { DrillCheck, DrillFigures, DrillReport, DrillService, DrillSummary } from "../../lab/contract/drills.ts";
+import { type Drill, hasKubernetesApi } from "../format/drill.ts";
 import { best, type Progress } from "../progress.ts";
 import type { DrillRun } from "../run/drill-run.ts";
 import type { Report } from "../run/report.ts";
@@ -53,12 +53,17 @@ export function brokenSummary(name: string, problem: string): DrillSummary {
   };
 }
 
+/** The service whose downtime is measured; null if none is. */
+export function serviceOf(drill: Drill): DrillService | null {
+  return hasKubernetesApi(drill) ? "kubernetes" : drill.writes > 0 ? "etcd" : null;
+}
+
 export function checkOf({ id, name, passed, reason, greenAt }: CheckOutcome): DrillCheck {
   return { id, name, passed, reason, greenAt: greenAt ?? null };
 }
 
-export function figuresOf(run: Pick<DrillRun, "figures" | "ledger" | "startedAt">): DrillFigures {
-  const open = run.ledger.outages(run.startedAt).find((one) => one.to === undefined);
+export function figuresOf(run: Pick<DrillRun, "figures" | "availability" | "startedAt">): DrillFigures {
+  const open = run.availability.outages(run.startedAt).find((one) => one.to === undefined);
   return { ...run.figures, downSince: open?.from ?? null };
 }
 
@@ -76,7 +81,12 @@ export function reportOf(report: Report, notKept: string): DrillReport {
     rto:
       rto === undefined
         ? null
-        : { longestMs: rto.longestMs, totalMs: rto.totalMs, outages: rto.outages.map(({ from, to, error }) => ({ from, to: to ?? null, error })) },
+        : {
+            service: rto.service,
+            longestMs: rto.longestMs,
+            totalMs: rto.totalMs,
+            outages: rto.outages.map(({ from, to, error }) => ({ from, to: to ?? null, error })),
+          },
     faults: (report.faults?.stories ?? []).map(({ text, at, foundAt, mendedAt }) => ({ text, at, foundAt: foundAt ?? null, mendedAt: mendedAt ?? null })),
     commands: report.commands.length,
     dangers: report.dangers.map(({ at, host, text, words, counts }) => ({ at, host, text, words, counts })),

@@ -1,12 +1,15 @@
 import { describe, expect, it } from "vitest";
-import type { CheckOutcome } from "../run/score.ts";
+import { type CheckOutcome, score } from "../run/score.ts";
 import { Exam } from "./exam.ts";
 
 const drill = (name: string, level: number, topic: "backup" | "security") => ({ name, title: name, level, minutes: 10, topic, chaos: undefined });
 const DRILLS = [drill("a", 1, "backup"), drill("b", 3, "backup"), drill("c", 5, "backup"), drill("d", 2, "security")];
 const checks = (...green: boolean[]): CheckOutcome[] =>
   green.map((passed, at) => ({ id: `c${at}`, name: `c${at}`, passed, reason: "why", greenAt: undefined }));
-const outcome = (before: boolean[], after: boolean[]) => ({ atHandover: checks(...before), checks: checks(...after), dangers: [] });
+const outcome = (before: boolean[], after: boolean[]) => {
+  const seen = { atHandover: checks(...before), checks: checks(...after), dangers: [] };
+  return { ...seen, ...score({ ...seen, hints: 0, allow: [], wrongReports: 0 }) };
+};
 const two = (): Exam => new Exam(DRILLS, { tasks: 5, level: 3, topic: "backup", seed: 7 });
 
 describe("an exam", () => {

@@ -3,14 +3,13 @@ import { seededRandom } from "../../ground/platform/random.ts";
 import type { ExamView, ExamWish } from "../../lab/contract/drills.ts";
 import type { Drill } from "../format/drill.ts";
 import type { Report } from "../run/report.ts";
-import { DANGER_COSTS } from "../run/score.ts";
 
 /** As in the CKA. */
 const PASS_MARK = 66;
 const SEEDS = 1_000_000;
 
 type Candidate = Pick<Drill, "name" | "title" | "level" | "minutes" | "topic" | "chaos">;
-type Outcome = Pick<Report, "atHandover" | "checks" | "dangers">;
+type Outcome = Pick<Report, "points" | "checks" | "dangers">;
 
 export interface ExamTask extends Candidate {
   readonly seed: number;
@@ -92,14 +91,8 @@ export class Exam {
   }
 }
 
-/** What was green at the hand-over earns nothing, and costs where it was broken. */
-function markOf({ atHandover, checks, dangers }: Outcome): { points: number; missed: string[] } {
-  const asked = atHandover.filter(({ passed }) => !passed).length;
-  const red = checks.filter(({ passed }) => !passed);
-  const counted = dangers.filter(({ counts }) => counts);
-  const share = Math.max(0, 1 - red.length / Math.max(1, asked));
-  return {
-    points: Math.max(0, Math.round(100 * share) - DANGER_COSTS * counted.length),
-    missed: [...red.map(({ name, reason }) => `${name}: ${reason}`), ...counted.map(({ text }) => text)],
-  };
+/** A task's mark is the score of the attempt. */
+function markOf({ points, checks, dangers }: Outcome): { points: number; missed: string[] } {
+  const failed = checks.filter(({ passed }) => !passed).map(({ name, reason }) => `${name}: ${reason}`);
+  return { points, missed: [...failed, ...dangers.filter(({ counts }) => counts).map(({ text }) => text)] };
 }

@@ -18,6 +18,13 @@ export const DANGERS = [
 
 export type DangerName = (typeof DANGERS)[number];
 
+export function isDanger(name: string): name is DangerName {
+  return (DANGERS as readonly string[]).includes(name);
+}
+
+/** The file name of a solution, without `.sh`. */
+export const SOLUTION_NAME = /^(reference|(correct|wrong)-\d+)$/;
+
 export interface HostPath {
   readonly host: string;
   /** as that host sees it */
@@ -25,9 +32,11 @@ export interface HostPath {
 }
 
 export interface Solution {
-  /** "reference", "wrong-1", ... */
+  /** "reference", "correct-1", "wrong-1", ... */
   readonly name: string;
-  /** one line: what somebody thinks who does this */
+  /** it must pass */
+  readonly correct: boolean;
+  /** one line: the misconception behind a wrong solution, or how a correct one differs from the reference */
   readonly title: string;
   /** of a wrong one: the checks that must fail, and what their reasons must say */
   readonly fails: readonly { readonly check: string; readonly because: RegExp }[];
@@ -47,6 +56,11 @@ export interface DrillNeeds {
   readonly tls: boolean;
   readonly kubernetes: boolean;
   readonly flavour: DrillFlavour;
+}
+
+/** The drill starts with a Kubernetes cluster, so its downtime is measured at the Kubernetes API. */
+export function hasKubernetesApi({ kubernetes, members }: Pick<DrillNeeds, "kubernetes" | "members">): boolean {
+  return kubernetes && members > 0;
 }
 
 export interface Drill {

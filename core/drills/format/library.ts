@@ -1,11 +1,15 @@
 /** The drills of a folder: one folder each. */
 import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
+import { decodeText } from "../../ground/platform/decode-text.ts";
 import { type Drill, DrillFormatError, type DrillNeeds, type Problem } from "./drill.ts";
 import { type DrillFiles, needsOf, readDrill } from "./read-drill.ts";
 import type { Place } from "./variables.ts";
 
 const LINT_SEEDS = [1, 2, 3, 4, 5];
+
+/** What version control, archivers, file managers and editors leave in a directory. */
+const IGNORED = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini|#.*#|.*(~|\.bak|\.orig|\.swp|:Zone\.Identifier))$/i;
 
 /** Far more than any drill has. */
 const FILE_BYTES_MAX = 1024 * 1024;
@@ -22,7 +26,7 @@ function textOf(folder: string, file: string, drill: string): string {
   const about = statSync(real);
   if (!about.isFile()) return refuse("is no file");
   if (about.size > FILE_BYTES_MAX) return refuse(`has more than ${FILE_BYTES_MAX} bytes`);
-  return readFileSync(real, "utf8");
+  return decodeText(readFileSync(real)).replace(/\r\n?/g, "\n");
 }
 
 export class DrillLibrary {
@@ -31,7 +35,7 @@ export class DrillLibrary {
   names(): string[] {
     if (!existsSync(this.folder)) return [];
     return readdirSync(this.folder)
-      .filter((name) => statSync(join(this.folder, name)).isDirectory())
+      .filter((name) => !IGNORED.test(name) && statSync(join(this.folder, name), { throwIfNoEntry: false })?.isDirectory() === true)
       .sort();
   }
 
@@ -46,8 +50,8 @@ export class DrillLibrary {
       .at(-1)!;
     const texts = new Map(
       readdirSync(folder)
-        .filter((file) => !file.startsWith("."))
-        .map((file) => [file, textOf(folder, file, title).replaceAll("\r\n", "\n")]),
+        .filter((file) => !IGNORED.test(file))
+        .map((file) => [file, textOf(folder, file, title)]),
     );
     return { name: title, texts };
   }
@@ -60,16 +64,19 @@ export class DrillLibrary {
     return drill;
   }
 
-  /** All that can be read. */
-  sound(): Drill[] {
-    return this.names().flatMap((name) => {
+  /** Every drill that can be read, and the reason for each that cannot. */
+  readAll(): { readonly drills: Drill[]; readonly invalid: { readonly name: string; readonly problem: string }[] } {
+    const drills: Drill[] = [];
+    const invalid: { name: string; problem: string }[] = [];
+    for (const name of this.names()) {
       try {
-        return [this.read(name, 1)];
+        drills.push(this.read(name, 1));
       } catch (error) {
-        if (error instanceof DrillFormatError || error instanceof RangeError) return [];
-        throw error;
+        if (!(error instanceof DrillFormatError || error instanceof RangeError)) throw error;
+        invalid.push({ name, problem: error.message });
       }
-    });
+    }
+    return { drills, invalid };
   }
 
   needs(name: string): DrillNeeds {
@@ -79,7 +86,14 @@ export class DrillLibrary {
   /** Everything that is not as the format says, with several seeds. */
   lint(name: string): Problem[] {
     const found = new Map<string, Problem>();
-    const files = this.files(name);
+    let files: DrillFiles;
+    try {
+      files = this.files(name);
+    } catch (error) {
+      // a file that cannot be read must not keep the other drills from being linted; a mistyped name is still an error
+      if (error instanceof DrillFormatError && error.problems[0]?.file !== "") return [...error.problems];
+      throw error;
+    }
     for (const seed of LINT_SEEDS) {
       let problems: readonly Problem[];
       try {

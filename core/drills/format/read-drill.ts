@@ -1,10 +1,9 @@
 /** From the texts of a drill's folder to a Drill, with everything in it that is not as the format says. Pure: the texts are handed in. */
-import { type Document, LineCounter, parseDocument, isMap, isSeq } from "yaml";
-import { yamlValue } from "../../ground/platform/yaml-value.ts";
-import { Args, problemsOfArgs } from "../checks/args.ts";
-import { checkKinds, type CheckSpec } from "../checks/evaluate.ts";
+import { LineCounter, parseDocument } from "yaml";
 import { readChaos } from "./chaos-spec.ts";
-import { DANGERS, type DangerName, type Drill, type DrillFlavour, type DrillNeeds, type HostPath, type Problem, type Solution } from "./drill.ts";
+import { DANGERS, type Drill, type DrillFlavour, type DrillNeeds, hasKubernetesApi, type HostPath, isDanger, type Problem } from "./drill.ts";
+import { marksOf, readChecks, valueOf } from "./read-checks.ts";
+import { readSolutions } from "./read-solutions.ts";
 import { draw, type Place, placeValues, readVariables, samplePlaces, substitute, type VariableTable } from "./variables.ts";
 import { DRILL_TOPICS } from "../../lab/contract/drills.ts";
 
@@ -23,7 +22,7 @@ const TEXT = "drill.md";
 const CHECKS = "checks.yaml";
 const SECTIONS = ["Why", "Task", "Hints", "Debrief", "Links"] as const;
 const FRONT = ["title", "level", "topic", "minutes", "flavour", "needs", "host", "writes", "allow", "keep", "vars", "chaos"];
-const KNOWN_FILE = /^(drill\.md|checks\.yaml|before\.sh|setup\.sh|reference\.sh|wrong-\d+\.sh)$/;
+const KNOWN_FILE = /^(drill\.md|checks\.yaml|before\.sh|setup\.sh|reference\.sh|(correct|wrong)-\d+\.sh)$/;
 const NEEDS = ["hosts", "members", "tls", "kubernetes"];
 const HOSTS_MAX = 9;
 const WRITES = 10;
@@ -50,10 +49,13 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
   const raw = files.texts.get(TEXT);
   if (raw === undefined) return { drill: undefined, problems: [{ file: TEXT, line: 0, message: "is missing" }] };
   for (const name of files.texts.keys())
-    if (!KNOWN_FILE.test(name)) say(name, 0, "is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, wrong-1.sh, ...");
+    if (!KNOWN_FILE.test(name)) say(name, 0, "is no file of a drill: drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ...");
   // its title and texts are shown in terminals
   for (const [at, line] of raw.split("\n").entries()) if (/[^\P{Cc}\t]/u.test(line)) say(TEXT, at + 1, "has a control character");
+  const before = problems.length;
   const front = splitFront(raw, (line, message) => say(TEXT, line, message));
+  // everything else depends on the front matter, so further errors would only hide the cause
+  if (problems.length > before) return { drill: undefined, problems: problems.slice(0, before + 1) };
   const size = needs(front.values.needs, flavourOf(front.values.flavour), (message) => say(TEXT, 1, message));
   const table: VariableTable = readVariables(front.values.vars, (_name, message) => say(TEXT, 1, message));
   const drawn = draw(table, seed);
@@ -70,16 +72,19 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
   const meta = readHead(head, hosts, (message) => say(TEXT, 1, message));
   const sections = readSections(body, bodyLine, (line, message) => say(TEXT, line, message));
   const chaos = readChaos(head.chaos, size, (message) => say(TEXT, 1, message));
-  const checks = readChecks(filled.get(CHECKS), hosts, { writes: meta.writes, kubernetes: size.kubernetes, chaos: chaos !== undefined }, (line, message) =>
-    say(CHECKS, line, message),
+  const checks = readChecks(
+    filled.get(CHECKS),
+    hosts,
+    { writes: meta.writes, kubernetes: size.kubernetes, kubernetesApi: hasKubernetesApi(size), chaos: chaos !== undefined },
+    (line, message) => say(CHECKS, line, message),
   );
   const solutions = readSolutions(filled, checks, say);
   const setup = filled.get("setup.sh") ?? "";
   const marks = new Set([...`${filled.get("before.sh") ?? ""}\n${setup}`.matchAll(/\bdrill mark ([a-z][a-z0-9-]*)/g)].map((match) => match[1]!));
-  for (const check of checks)
+  for (const check of checks ?? [])
     for (const mark of marksOf(check))
       if (!marks.has(mark)) say(CHECKS, 0, `check ${check.id} names the mark ${mark}, which setup.sh does not set with: drill mark ${mark}`);
-  if (problems.length > 0) return { drill: undefined, problems };
+  if (problems.length > 0 || checks === undefined) return { drill: undefined, problems };
   return {
     problems,
     drill: {
@@ -103,13 +108,13 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
 }
 
 function splitFront(text: string, say: (line: number, message: string) => void): Front {
-  const match = /^---\n([\s\S]*?)\n---\n/.exec(text);
+  const match = /^---[ \t]*\n([\s\S]*?)\n---[ \t]*\n/.exec(text);
   if (match === null) {
     say(1, "begins with front matter between two lines of ---");
     return { values: {}, body: text, bodyLine: 1 };
   }
   const counter = new LineCounter();
-  const document = parseDocument(match[1]!, { lineCounter: counter });
+  const document = parseDocument(withQuotedTitle(match[1]!), { lineCounter: counter });
   for (const error of document.errors) say(counter.linePos(error.pos[0]).line + 1, error.message.split("\n")[0]!);
   const values = document.errors.length > 0 ? {} : valueOf(document, say);
   return {
@@ -117,6 +122,11 @@ function splitFront(text: string, say: (line: number, message: string) => void):
     body: text.slice(match[0].length),
     bodyLine: match[0].split("\n").length,
   };
+}
+
+/** `title: Restore: the basics` is invalid YAML, but it can mean only one thing. */
+function withQuotedTitle(front: string): string {
+  return front.replace(/^title:[ \t]+([^"'|>\s][^#\n]*:(?:[ \t].*)?)$/m, (_, title: string) => `title: ${JSON.stringify(title.trim())}`);
 }
 
 function flavourOf(value: unknown): DrillFlavour {
@@ -188,10 +198,6 @@ function readHead(head: Readonly<Record<string, unknown>>, hosts: readonly strin
   };
 }
 
-function isDanger(name: string): name is DangerName {
-  return (DANGERS as readonly string[]).includes(name);
-}
-
 function readSections(body: string, firstLine: number, say: (line: number, message: string) => void): Map<string, string> {
   const sections = new Map<string, string>();
   let current = "";
@@ -229,123 +235,4 @@ function bullets(text: string): string[] {
     .split(/^[-*]\s+/m)
     .slice(1)
     .map((one) => one.trim());
-}
-
-/** @returns undefined where an alias is wrong, which is said */
-function valueOf(document: Document, say: (line: number, message: string) => void): unknown {
-  try {
-    return yamlValue(document, (words) => new Error(words));
-  } catch (error) {
-    say(1, (error as Error).message);
-    return undefined;
-  }
-}
-
-function readChecks(
-  text: string | undefined,
-  hosts: readonly string[],
-  has: { readonly writes: number; readonly kubernetes: boolean; readonly chaos: boolean },
-  say: (line: number, message: string) => void,
-): CheckSpec[] {
-  if (text === undefined) {
-    say(0, "is missing");
-    return [];
-  }
-  const counter = new LineCounter();
-  const document = parseDocument(text, { lineCounter: counter });
-  for (const error of document.errors) say(counter.linePos(error.pos[0]).line, error.message.split("\n")[0]!);
-  if (document.errors.length > 0 || valueOf(document, say) === undefined) return [];
-  if (!isSeq(document.contents) || document.contents.items.length === 0) {
-    say(1, "is a list of checks");
-    return [];
-  }
-  const checks: CheckSpec[] = [];
-  for (const item of document.contents.items) {
-    const line = counter.linePos((item as { range?: [number, number, number] }).range?.[0] ?? 0).line;
-    if (!isMap(item)) {
-      say(line, "a check is a map: id, name and one kind");
-      continue;
-    }
-    const { id, name, once, ...rest } = item.toJS(document) as Record<string, unknown>;
-    const kinds = Object.keys(rest);
-    const label = typeof id === "string" ? id : typeof name === "string" ? name : `number ${checks.length + 1}`;
-    if (typeof id !== "string" || !/^[a-z][a-z0-9-]*$/.test(id)) say(line, `check ${label}: id is a word of small letters, digits and dashes`);
-    if (typeof name !== "string" || name === "") say(line, `check ${label}: name is a sentence for people`);
-    if (once !== undefined && typeof once !== "boolean") say(line, `check ${label}: once is true or false`);
-    if (checks.some((other) => other.id === id)) say(line, `check ${label}: this id is taken`);
-    const [word = ""] = kinds;
-    const kind = checkKinds.get(word);
-    if (kinds.length !== 1 || kind === undefined) {
-      const strange = kinds.filter((one) => !checkKinds.has(one));
-      say(
-        line,
-        `check ${label}: ${strange.length > 0 ? `there is no kind ${strange.join(", ")}` : "has exactly one kind"}; kinds are ${[...checkKinds.keys()].join(", ")}`,
-      );
-      continue;
-    }
-    for (const problem of problemsOfArgs(kind, rest[word], hosts)) say(line, `check ${label}: ${problem}`);
-    if (kind.needs === "kubernetes" && !has.kubernetes) say(line, `check ${label}: ${word} needs an API server: needs: {kubernetes: true}`);
-    if (kind.needs === "chaos" && !has.chaos) say(line, `check ${label}: there is no chaos in the front matter`);
-    if (kind.needs === "writes" && has.writes === 0) say(line, `check ${label}: ${word} needs a workload, and writes is 0`);
-    if (word === "never")
-      for (const act of [(rest[word] as { acts?: unknown }).acts].flat())
-        if (!isDanger(String(act))) say(line, `check ${label}: ${String(act)} is none of ${DANGERS.join(", ")}`);
-    checks.push({ id: String(id), name: String(name), kind, args: new Args(rest[word] as Record<string, unknown>), once: once === true });
-  }
-  return checks;
-}
-
-function marksOf({ args }: CheckSpec): string[] {
-  const marks = ["before", "after"].filter((name) => args.has(name)).map((name) => args.text(name));
-  if (args.has("revision-at-least") && args.text("revision-at-least").startsWith("@")) marks.push(args.text("revision-at-least").slice(1));
-  return marks;
-}
-
-/** The head of a script: comment lines `# name: value`. */
-function headOf(script: string): Map<string, string[]> {
-  const head = new Map<string, string[]>();
-  for (const line of script.split("\n")) {
-    if (!line.startsWith("#")) break;
-    const match = /^# ([a-z]+): (.*)$/.exec(line);
-    if (match !== null) head.set(match[1]!, [...(head.get(match[1]!) ?? []), match[2]!.trim()]);
-  }
-  return head;
-}
-
-function readSolutions(
-  texts: ReadonlyMap<string, string>,
-  checks: readonly CheckSpec[],
-  say: (file: string, line: number, message: string) => void,
-): Solution[] {
-  if (!texts.has("reference.sh")) say("reference.sh", 0, "is missing");
-  if (!texts.has("wrong-1.sh")) say("wrong-1.sh", 0, "is missing: a drill has at least one tempting wrong solution");
-  const solutions: Solution[] = [];
-  for (const [file, script] of [...texts].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    if (!/^(reference|wrong-\d+)\.sh$/.test(file)) continue;
-    const head = headOf(script);
-    const wrong = file.startsWith("wrong");
-    const fails: { check: string; because: RegExp }[] = [];
-    for (const line of head.get("fails") ?? []) {
-      const match = /^([a-z][a-z0-9-]*) because \/(.+)\/$/.exec(line);
-      if (match === null) say(file, 1, `"# fails: ${line}" is not of the form "# fails: CHECK because /PATTERN/"`);
-      else if (!checks.some((check) => check.id === match[1])) say(file, 1, `fails names the check ${match[1]!}, which checks.yaml does not have`);
-      else {
-        try {
-          fails.push({ check: match[1]!, because: new RegExp(match[2]!) });
-        } catch (error) {
-          say(file, 1, `/${match[2]!}/ is no regular expression: ${error instanceof Error ? error.message : String(error)}`);
-        }
-      }
-    }
-    const dangers = (head.get("danger") ?? []).flatMap((line) => line.split(/[ ,]+/));
-    for (const one of dangers) if (!isDanger(one)) say(file, 1, `danger ${one} is none of ${DANGERS.join(", ")}`);
-    const title = head.get("title")?.[0] ?? "";
-    const costs = (head.get("costs") ?? []).join(" ");
-    if (wrong && title === "") say(file, 1, 'has a line "# title: what somebody thinks who does this"');
-    if (wrong && fails.length === 0) say(file, 1, 'has a line "# fails: CHECK because /PATTERN/"');
-    if (wrong && costs === "") say(file, 1, 'has a line "# costs: what it costs"');
-    if (!wrong && fails.length > 0) say(file, 1, "the reference solution fails no check");
-    solutions.push({ name: file.replace(/\.sh$/, ""), title, fails, costs, dangers: dangers.filter(isDanger), script });
-  }
-  return solutions;
 }

@@ -1,4 +1,5 @@
 /** The debrief of a drill as a page: Markdown, or HTML that needs nothing else. Pure. JSON is the report itself. */
+import { SERVICE_NAMES } from "./availability.ts";
 import type { Report, TimelineLine } from "./report.ts";
 
 /** "+01:23.4" after the start. */
@@ -28,9 +29,18 @@ function rows(report: Report): readonly (readonly [string, string])[] {
     ["Time", duration(report.endedAt - report.startedAt)],
     [
       "Acknowledged writes lost (RPO)",
-      rpo === undefined ? "no workload" : rpo.known ? `${rpo.lost} of ${rpo.acknowledged}` : `not known: nobody could be asked for the ${rpo.acknowledged}`,
+      rpo === undefined
+        ? "no workload"
+        : rpo.known
+          ? `${rpo.lost} of ${rpo.acknowledged}${rpo.expected ? " (expected in this drill)" : ""}`
+          : `unknown: no member could be asked for the ${rpo.acknowledged} writes`,
     ],
-    ["Time without service (RTO)", rto === undefined ? "no workload" : `${duration(rto.longestMs)} at the longest, ${duration(rto.totalMs)} in all`],
+    [
+      "Downtime (RTO)",
+      rto === undefined
+        ? "not measured"
+        : `${duration(rto.longestMs)} for the longest outage of ${SERVICE_NAMES[rto.service]}, ${duration(rto.totalMs)} in total`,
+    ],
     ...faults,
     ["Commands", String(report.commands.length)],
     ["Dangerous acts", String(report.dangers.filter((danger) => danger.counts).length)],
@@ -78,9 +88,9 @@ export function toMarkdown(report: Report): string {
     out.push(
       `${offset(line.at, report.startedAt)} ${MARKS[line.kind]} ${line.host === "" ? "" : `${line.host}: `}${line.text.replaceAll("\n", "\n         ")}`,
     );
-  out.push("```", "", "## Debrief", "", report.debrief, "", "Ways that tempt, and what they cost:", "");
-  for (const way of report.wrongWays) out.push(`- ${way.title}. ${way.costs}`);
-  out.push("", ...report.links.map((link) => `- ${link}`), "");
+  out.push("```", "", "## Debrief", "", report.debrief, "", "## Common mistakes", "");
+  for (const way of report.wrongWays) out.push(`- Misconception: "${way.title}." ${way.costs}`);
+  out.push("", "## Further reading", "", ...report.links.map((link) => `- ${link}`), "");
   return out.join("\n");
 }
 
@@ -142,7 +152,8 @@ ${dangers === "" ? "" : `<h2>Dangerous acts</h2><ul>${dangers}</ul>`}
 <h2>What happened</h2><table>${timeline}</table>
 <h2>Debrief</h2>
 ${prose(report.debrief)}
-<p>Ways that tempt, and what they cost:</p><ul>${report.wrongWays.map((way) => `<li>${escape(way.title)}. ${escape(way.costs)}</li>`).join("")}</ul>
+<h2>Common mistakes</h2><ul>${report.wrongWays.map((way) => `<li>Misconception: <q>${escape(way.title)}.</q> ${escape(way.costs)}</li>`).join("")}</ul>
+<h2>Further reading</h2>
 ${prose(report.links.map((link) => `- ${link}`).join("\n"))}
 </html>
 `;

@@ -10,10 +10,13 @@ import type { ShellTerminal } from "../../hosts/shell/terminal.ts";
 import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
 import { ChaosDay } from "../chaos/day.ts";
 import { planChaos } from "../chaos/plan.ts";
+import type { AccessControl } from "../checks/access-control.ts";
 import { evaluate } from "../checks/evaluate.ts";
 import { ledgerKeys } from "../checks/looks.ts";
-import type { Drill, Solution } from "../format/drill.ts";
+import { type Drill, hasKubernetesApi, type Solution } from "../format/drill.ts";
 import type { DrillLibrary } from "../format/library.ts";
+import { ApiProbe } from "./api-probe.ts";
+import { type Availability, downtime, type Outage } from "./availability.ts";
 import { DANGER_WORDS } from "./dangers.ts";
 import { drillProgram } from "./drill-program.ts";
 import { clientOf } from "./host-client.ts";
@@ -75,6 +78,9 @@ export class DrillRun {
   readonly drill: Drill;
   readonly eyes: LabEyes;
   readonly ledger = new Ledger();
+  /** of the service whose downtime counts: the Kubernetes API if the drill starts with one, otherwise etcd */
+  readonly availability: Availability;
+  private readonly apiProbe: ApiProbe | undefined;
   private readonly watchman: Watchman;
   private writer: Writer | undefined;
   private day: ChaosDay | undefined;
@@ -118,7 +124,7 @@ export class DrillRun {
       spawnMember: options.spawnMember,
       etcdProgram: options.etcdProgram,
       programs: { ...options.programs, drill: drillProgram(() => run) },
-      onCommand: (host, line, status) => run?.saw(host, line, status),
+      onCommand: (host, line, status, tookMs) => run?.saw(host, line, status, tookMs),
     });
     try {
       const places = lab.hosts.map((host) => ({ host: host.name, address: host.address, clientUrl: host.clientUrl, peerUrl: host.view().peerUrl }));
@@ -140,13 +146,16 @@ export class DrillRun {
   ) {
     this.lab = lab;
     this.drill = drill;
+    this.apiProbe = hasKubernetesApi(drill) ? new ApiProbe({ hosts: lab.hosts, home: lab.machine(drill.host), clock: options.clock }) : undefined;
+    this.availability = this.apiProbe ?? this.ledger;
     this.eyes = new LabEyes({
       lab,
+      availability: this.availability,
       ledger: this.ledger,
       now: () => options.clock.now(),
       handover: () => this.handover,
       order: () => this.watchman.order(),
-      dangers: () => this.watchman.dangers.map((danger) => danger.name),
+      dangers: () => this.watchman.dangers,
       chaos: () => this.day?.state,
     });
     this.watchman = new Watchman({
@@ -175,7 +184,7 @@ export class DrillRun {
   }
   /** what the two numbers of a recovery are now, without asking the store */
   get figures(): { acknowledged: number; longestMs: number; totalMs: number; commands: number; dangers: number } {
-    const { longestMs, totalMs } = this.ledger.downtime(this.handover.at, this.options.clock.now());
+    const { longestMs, totalMs } = downtime(this.availability, this.handover.at, this.options.clock.now());
     return {
       acknowledged: this.ledger.acknowledged().length,
       longestMs,
@@ -238,6 +247,7 @@ export class DrillRun {
     this.watchman.stop();
     await this.day?.stop();
     await this.writer?.stop();
+    this.apiProbe?.close();
     this.eyes.close();
     await this.lab.close("discard");
   }
@@ -280,6 +290,7 @@ export class DrillRun {
     await this.membersUp(signal);
     if (drill.kubernetes) await this.apiserversUp(signal);
     if (!(await lab.whenFounded(LEADER_MS))) throw new DrillSetupError(drill.name, "kubeadm has not come to its end");
+    await this.recordAccessControl(true);
     if (drill.writes > 0) {
       step("workload");
       this.writer = new Writer({ clients: lab.hosts.map(clientOf), perSecond: drill.writes, clock: this.options.clock, ledger: this.ledger });
@@ -332,11 +343,24 @@ export class DrillRun {
     }
   }
 
+  /** The baseline of `access-control` checks. @param required false where the set-up may have stopped the API servers */
+  private async recordAccessControl(required: boolean): Promise<void> {
+    if (!hasKubernetesApi(this.drill) || !this.drill.checks.some(({ kind }) => kind.name === "access-control")) return;
+    const observe = (): Promise<AccessControl> => this.eyes.accessControl();
+    try {
+      this.eyes.initialAccessControl.push(await (required ? patiently(observe, () => this.pause(300)) : observe()));
+    } catch (error) {
+      if (required) throw new DrillSetupError(this.drill.name, (error as Error).message);
+    }
+  }
+
   private async handOver(): Promise<void> {
+    await this.recordAccessControl(false);
     await this.watchman.start();
     this.handover = { at: this.options.clock.now(), cluster: this.watchman.main };
     this.phase = "open";
     this.note(this.handover.at, "drill", "", "the drill begins");
+    this.apiProbe?.start(this.lab.hosts.slice(0, this.drill.members));
     this.atHandover = await this.check();
     this.beginChaos();
     this.schedule();
@@ -391,7 +415,7 @@ export class DrillRun {
     for (const listener of this.listeners) listener();
   }
 
-  private saw(host: string, line: string, status: number): void {
+  private saw(host: string, line: string, status: number, tookMs: number): void {
     if (this.phase !== "open") return;
     const text = line
       .split("\n")
@@ -400,7 +424,8 @@ export class DrillRun {
       .trim();
     // the drill's own words are not the learner's work
     if (text === "" || /^drill\b/.test(text)) return;
-    const at = this.options.clock.now();
+    // a command is reported when it has finished, but belongs before its effects in the timeline
+    const at = Math.max(this.handover.at, Math.floor(this.options.clock.now() - tookMs));
     this.commands.push({ at, host, line: text, status });
     this.note(at, "command", host, status === 0 ? text : `${text}   (exit ${status})`);
     this.watchman.look();
@@ -421,6 +446,7 @@ export class DrillRun {
     }
     await this.watchman.lookWell();
     await this.writer?.stop();
+    await this.apiProbe?.finish();
     checks = await this.check();
     this.phase = "over";
     this.timer?.cancel();
@@ -442,8 +468,9 @@ export class DrillRun {
   }
 
   private account(solution: string, checks: readonly CheckOutcome[], endedAt: number, present: ReadonlyMap<string, string> | undefined): Report {
-    const { drill, ledger } = this;
+    const { drill, ledger, availability } = this;
     const { passed, points, account } = score({
+      atHandover: this.atHandover,
       checks,
       hints: this.hintsTaken.length,
       dangers: this.watchman.dangers,
@@ -451,10 +478,13 @@ export class DrillRun {
       wrongReports: this.day?.wrongReports ?? 0,
     });
     const lost = present === undefined ? [] : Ledger.lost(ledger.acknowledged(), present);
-    const outages = ledger.outages(this.handover.at);
+    const outages = availability.outages(this.handover.at);
     const clusters: Record<string, number> = {};
     for (const write of ledger.acknowledged()) clusters[write.cluster] = (clusters[write.cluster] ?? 0) + 1;
     const hasWrites = drill.writes > 0;
+    // the drill's `writes` checks say which writes must survive; without one, passing does
+    const demanded = checks.filter(({ id }) => drill.checks.some((check) => check.id === id && check.kind.name === "writes"));
+    const expected = lost.length > 0 && (demanded.length > 0 ? demanded.every((check) => check.passed) : passed);
     return {
       drill: drill.name,
       title: drill.title,
@@ -469,35 +499,35 @@ export class DrillRun {
       atHandover: this.atHandover,
       checks,
       rpo: hasWrites
-        ? { acknowledged: ledger.acknowledged().length, lost: lost.length, names: lost.map((write) => write.key), known: present !== undefined }
+        ? { acknowledged: ledger.acknowledged().length, lost: lost.length, names: lost.map((write) => write.key), known: present !== undefined, expected }
         : undefined,
-      rto: hasWrites ? { ...ledger.downtime(this.handover.at, endedAt), outages } : undefined,
+      rto:
+        hasWrites || this.apiProbe !== undefined ? { ...downtime(availability, this.handover.at, endedAt), outages, service: availability.service } : undefined,
       faults: this.day === undefined ? undefined : { planned: this.day.state.planned, stories: this.day.stories, wrongReports: this.day.wrongReports },
       clusters,
       commands: this.commands,
       dangers: this.watchman.dangers.map((danger) => ({ ...danger, counts: !drill.allow.includes(danger.name), words: DANGER_WORDS[danger.name] })),
       hints: this.hintsTaken,
-      timeline: this.timeline(
-        outages.map(({ from, to, error }) => ({ from, to, error })),
-        endedAt,
-      ),
+      timeline: this.timeline(outages, endedAt),
       allow: drill.allow,
       debrief: drill.debrief,
       links: drill.links,
-      wrongWays: drill.solutions.filter((one) => one.name !== "reference").map(({ title, costs }) => ({ title, costs })),
+      wrongWays: drill.solutions.filter((one) => !one.correct).map(({ title, costs }) => ({ title, costs })),
     };
   }
 
-  private timeline(outages: readonly { from: number; to: number | undefined; error: string }[], endedAt: number): TimelineLine[] {
+  private timeline(outages: readonly Outage[], endedAt: number): TimelineLine[] {
+    const [down, up] =
+      this.apiProbe === undefined
+        ? ["writes begin to fail", "writes are acknowledged again"]
+        : ["the Kubernetes API is unavailable", "the Kubernetes API is available again"];
     const seen = this.lab
       .snapshot()
       .state.timeline.filter((event) => event.at >= this.handover.at && event.at <= endedAt && event.kind !== "command")
       .map((event): TimelineLine => ({ at: event.at, kind: "lab", host: event.host, text: event.text }));
     const gaps = outages.flatMap(({ from, to, error }): TimelineLine[] => [
-      { at: from, kind: "outage", host: "", text: `writes begin to fail: ${error}` },
-      ...(to === undefined
-        ? []
-        : [{ at: to, kind: "outage" as const, host: "", text: `writes are acknowledged again after ${((to - from) / 1000).toFixed(1)} s` }]),
+      { at: from, kind: "outage", host: "", text: `${down}: ${error}` },
+      ...(to === undefined ? [] : [{ at: to, kind: "outage" as const, host: "", text: `${up} after ${((to - from) / 1000).toFixed(1)} s` }]),
     ]);
     return [...this.notes, ...seen, ...gaps].sort((a, b) => a.at - b.at).slice(0, TIMELINE_MAX);
   }

@@ -11,7 +11,11 @@ import { ShellSession } from "../../hosts/shell/shell-session.ts";
 import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
 import { UnitError, type UnitStatus } from "../../hosts/shell/world.ts";
 import type { ChaosState, CommandResult, Eyes, FolderEntry, MemberRow, MemberStatus } from "../checks/eyes.ts";
-import type { DangerName } from "../format/drill.ts";
+import type { AccessControl } from "../checks/access-control.ts";
+import type { Availability } from "./availability.ts";
+import type { Danger } from "./dangers.ts";
+import { KubernetesClients } from "./kubernetes-clients.ts";
+import { observeAccessControl } from "./observe-access-control.ts";
 import type { Ledger } from "./ledger.ts";
 import { clientOf } from "./host-client.ts";
 import { withOwnKubectl } from "../../hosts/shell/programs.ts";
@@ -34,25 +38,32 @@ export const hexId = (id: bigint | undefined): string => BigInt.asUintN(64, id ?
 export interface LabEyesOptions {
   readonly lab: Lab;
   readonly ledger: Ledger;
+  readonly availability: Availability;
   readonly now: () => number;
   readonly handover: () => { readonly at: number; readonly cluster: string };
   /** hosts in the order in which they should be asked */
   readonly order: () => readonly string[];
-  readonly dangers: () => readonly DangerName[];
+  readonly dangers: () => readonly Danger[];
   readonly chaos: () => ChaosState | undefined;
 }
 
 export class LabEyes implements Eyes {
   readonly hosts: readonly string[];
+  readonly initialAccessControl: AccessControl[] = [];
+  private readonly kubernetes: KubernetesClients;
   private readonly clients = new Map<string, Client>();
 
   constructor(private readonly options: LabEyesOptions) {
     this.hosts = options.lab.hosts.map((host) => host.name);
+    this.kubernetes = new KubernetesClients(options.lab.hosts, options.now);
     for (const host of options.lab.hosts) this.clients.set(host.name, clientOf(host));
   }
 
   get ledger(): Ledger {
     return this.options.ledger;
+  }
+  get availability(): Availability {
+    return this.options.availability;
   }
   get handedOverAt(): number {
     return this.options.handover().at;
@@ -63,7 +74,7 @@ export class LabEyes implements Eyes {
   now(): number {
     return this.options.now();
   }
-  dangers(): readonly DangerName[] {
+  dangers(): readonly Danger[] {
     return this.options.dangers();
   }
   chaos(): ChaosState | undefined {
@@ -71,6 +82,11 @@ export class LabEyes implements Eyes {
   }
   close(): void {
     for (const client of this.clients.values()) client.close();
+    this.kubernetes.close();
+  }
+
+  accessControl(): Promise<AccessControl> {
+    return observeAccessControl(this.options.lab.hosts, this.kubernetes);
   }
 
   client(host: string): Client {
@@ -165,9 +181,9 @@ export class LabEyes implements Eyes {
     const real = this.options.lab.machine(host).files.real(path);
     if (!existsSync(real)) throw new Error(`${host} has no ${path}`);
     const bytes = readFileSync(real);
-    if (bytes.length % 512 !== DIGEST_BYTES) throw new Error(`${path} on ${host} is no whole snapshot: it has no digest at its end`);
+    if (bytes.length % 512 !== DIGEST_BYTES) throw new Error(`${path} on ${host} is not a complete snapshot: it has no SHA-256 digest at its end`);
     const digest = createHash("sha256").update(bytes.subarray(0, -DIGEST_BYTES)).digest();
-    if (!digest.equals(bytes.subarray(-DIGEST_BYTES))) throw new Error(`${path} on ${host} is damaged: its digest does not fit`);
+    if (!digest.equals(bytes.subarray(-DIGEST_BYTES))) throw new Error(`${path} on ${host} is corrupt: its SHA-256 digest does not match`);
     return snapshotStatus(real);
   }
 
@@ -210,7 +226,7 @@ export class LabEyes implements Eyes {
 
   /** The first answer, of the hosts in order. @throws Error when none gives one */
   private async ask<T>(call: (client: Client) => Promise<T>): Promise<T> {
-    let last = "no etcd runs";
+    let last = "etcd is not running on any host";
     for (const host of this.options.order()) {
       if (!this.runs(host)) continue;
       try {
@@ -219,6 +235,6 @@ export class LabEyes implements Eyes {
         last = error instanceof Error ? error.message : String(error);
       }
     }
-    throw new Error(`no member answers: ${last}`);
+    throw new Error(`no etcd member responds: ${last}`);
   }
 }

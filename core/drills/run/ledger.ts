@@ -2,7 +2,7 @@
  * What the workload wrote, and what of it was acknowledged, when and by which cluster. From it come the two numbers of a recovery:
  * RPO, the acknowledged writes that are lost, by name, and RTO, the time in which writes failed. Pure: times are handed in.
  */
-import { largest } from "../../ground/platform/long-lists.ts";
+import { type Availability, type Outage, outagesOf } from "./availability.ts";
 
 export interface Write {
   /** from 1 */
@@ -20,15 +20,6 @@ export interface Write {
   readonly error: string;
 }
 
-/** Time without service: from the last acknowledgement before it (or the first failed write) to the next one. */
-export interface Outage {
-  readonly from: number;
-  /** undefined while it lasts */
-  readonly to: number | undefined;
-  readonly failedWrites: number;
-  readonly error: string;
-}
-
 export interface Mark {
   readonly name: string;
   readonly at: number;
@@ -40,7 +31,8 @@ export const LEDGER_PREFIX = "/ledger/";
 /** A ledger that is full takes no more writes. */
 const LEDGER_MAX = 40_000;
 
-export class Ledger {
+export class Ledger implements Availability {
+  readonly service = "etcd";
   private readonly list: Write[] = [];
   readonly marks = new Map<string, Mark>();
 
@@ -72,26 +64,7 @@ export class Ledger {
     return due.filter((write) => present.get(write.key) !== Ledger.valueOf(write.number));
   }
 
-  /** Outages that reach into the time from `since`, each cut off there. */
   outages(since: number): Outage[] {
-    const found: Outage[] = [];
-    let lastGood: number | undefined;
-    let open: { from: number; failedWrites: number; error: string } | undefined;
-    for (const write of this.list) {
-      if (write.acknowledged) {
-        if (open !== undefined) found.push({ ...open, to: write.endedAt });
-        open = undefined;
-        lastGood = write.endedAt;
-      } else if (open !== undefined) open.failedWrites++;
-      else open = { from: lastGood ?? write.startedAt, failedWrites: 1, error: write.error };
-    }
-    if (open !== undefined) found.push({ ...open, to: undefined });
-    return found.filter((one) => one.to === undefined || one.to > since).map((one) => ({ ...one, from: Math.max(one.from, since) }));
-  }
-
-  /** Longest outage and the sum of all, ms. */
-  downtime(since: number, now: number): { longestMs: number; totalMs: number } {
-    const lengths = this.outages(since).map((one) => (one.to ?? now) - one.from);
-    return { longestMs: largest(lengths), totalMs: lengths.reduce((sum, one) => sum + one, 0) };
+    return outagesOf(this.list, since);
   }
 }

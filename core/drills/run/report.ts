@@ -1,8 +1,9 @@
 /** What is left of a drill when it is over: the debrief's contents, as data. */
 import type { FaultStory } from "../chaos/day.ts";
 import type { DangerName } from "../format/drill.ts";
+import type { DrillService } from "../../lab/contract/drills.ts";
+import type { Outage } from "./availability.ts";
 import type { Danger } from "./dangers.ts";
-import type { Outage } from "./ledger.ts";
 import type { CheckOutcome } from "./score.ts";
 
 export interface CommandLine {
@@ -34,9 +35,12 @@ export interface Report {
   /** as they stood when the learner began */
   readonly atHandover: readonly CheckOutcome[];
   readonly checks: readonly CheckOutcome[];
-  /** undefined: no workload */
-  readonly rpo: { readonly acknowledged: number; readonly lost: number; readonly names: readonly string[]; readonly known: boolean } | undefined;
-  readonly rto: { readonly longestMs: number; readonly totalMs: number; readonly outages: readonly Outage[] } | undefined;
+  /** undefined: no workload. `expected`: writes are lost, but none that the drill requires to survive */
+  readonly rpo:
+    | { readonly acknowledged: number; readonly lost: number; readonly names: readonly string[]; readonly known: boolean; readonly expected: boolean }
+    | undefined;
+  /** undefined: neither a workload nor a Kubernetes API to measure */
+  readonly rto: { readonly service: DrillService; readonly longestMs: number; readonly totalMs: number; readonly outages: readonly Outage[] } | undefined;
   /** undefined: no faults came while the learner worked */
   readonly faults: { readonly planned: number; readonly stories: readonly FaultStory[]; readonly wrongReports: number } | undefined;
   /** by cluster id: how many writes it acknowledged */

@@ -1,4 +1,5 @@
 /** The score of a drill: a pure function of what was seen. */
+import { plural } from "../checks/verdict.ts";
 import type { DangerName } from "../format/drill.ts";
 import type { Danger } from "./dangers.ts";
 
@@ -28,6 +29,8 @@ export interface Score {
 }
 
 export interface Scored {
+  /** the checks as they were when the learner began */
+  readonly atHandover: readonly CheckOutcome[];
   readonly checks: readonly CheckOutcome[];
   readonly hints: number;
   readonly dangers: readonly Danger[];
@@ -36,15 +39,23 @@ export interface Scored {
   readonly wrongReports: number;
 }
 
-export function score({ checks, hints, dangers, allow, wrongReports }: Scored): Score {
-  const green = checks.filter((check) => check.passed).length;
-  const base = checks.length === 0 ? 0 : Math.round((100 * green) / checks.length);
+/** A check that already passed at the start earns nothing, and costs as much as any other if it fails at the end. */
+export function score({ atHandover, checks, hints, dangers, allow, wrongReports }: Scored): Score {
+  const goals = new Set(atHandover.filter((check) => !check.passed).map((check) => check.id));
+  const failed = checks.filter((check) => !check.passed);
+  const broken = failed.filter((check) => !goals.has(check.id)).length;
+  const pointsWith = (failures: number): number => Math.round(100 * (1 - failures / Math.max(1, goals.size)));
+  const earned = checks.length === 0 ? 0 : pointsWith(failed.length - broken);
+  const base = checks.length === 0 ? 0 : Math.max(0, pointsWith(failed.length));
   const forHints = Math.min(HINTS_AT_MOST, hints * HINT_COSTS);
   const counted = dangers.filter((danger) => !allow.includes(danger.name));
-  const account = [`${green} of ${checks.length} checks: ${base} points`];
-  if (hints > 0) account.push(`${hints} ${hints === 1 ? "hint" : "hints"}: ${forHints} points less`);
-  for (const danger of counted) account.push(`${danger.text}: ${DANGER_COSTS} points less`);
+  const account = [
+    `${goals.size - (failed.length - broken)} of ${plural(goals.size, "check")} that failed at the start now ${goals.size === 1 ? "passes" : "pass"}: ${earned} points`,
+  ];
+  if (broken > 0) account.push(`${plural(broken, "check")} that passed at the start now ${broken === 1 ? "fails" : "fail"}: minus ${earned - base} points`);
+  if (hints > 0) account.push(`${plural(hints, "hint")}: minus ${forHints} points`);
+  for (const danger of counted) account.push(`${danger.text}: minus ${DANGER_COSTS} points`);
   const forReports = Math.min(HINTS_AT_MOST, wrongReports * WRONG_REPORT_COSTS);
-  if (wrongReports > 0) account.push(`${wrongReports} wrong ${wrongReports === 1 ? "report" : "reports"}: ${forReports} points less`);
-  return { passed: checks.length > 0 && green === checks.length, points: Math.max(0, base - forHints - forReports - DANGER_COSTS * counted.length), account };
+  if (wrongReports > 0) account.push(`${plural(wrongReports, "wrong report")}: minus ${forReports} points`);
+  return { passed: checks.length > 0 && failed.length === 0, points: Math.max(0, base - forHints - forReports - DANGER_COSTS * counted.length), account };
 }

@@ -95,8 +95,9 @@ export class ShellSession {
       if (frame.host.off === true || this.hasLost(frame)) return this.cutOff(frame);
     }
     if (!frame.loggedIn) await logIn(frame, signal);
+    const startedAt = performance.now();
     this.lastStatus = frame.shell.state.ended ? frame.shell.state.status : await frame.shell.run(frame.remarks.pasted(source), signal, line);
-    if (this.options.inner !== true) this.options.world.onCommand?.(frame.host.name, source.trim(), this.lastStatus);
+    if (this.options.inner !== true) this.options.world.onCommand?.(frame.host.name, source.trim(), this.lastStatus, performance.now() - startedAt);
     if (frame.shell.state.ended) {
       this.frames.splice(this.frames.indexOf(frame), 1);
       await frame.processes.endAll();

@@ -16,7 +16,7 @@ export interface ShellWorld {
   /** etcdctl, etcdutl, and what else the lab brings: programs that run inside the shell's own process */
   readonly programs: Readonly<Record<string, Program>>;
   /** told of every whole command line that was given to a shell of the lab, after it ended; not of those that commands run */
-  readonly onCommand?: (host: string, line: string, status: number) => void;
+  readonly onCommand?: (host: string, line: string, status: number, tookMs: number) => void;
   readonly faults: FaultDesk;
   readonly steps: StepDesk;
   readonly keys: KeyLookup;

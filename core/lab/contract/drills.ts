@@ -9,6 +9,9 @@ export const DRILL_TOPICS = ["set-up", "backup", "troubleshooting", "security", 
 /** "": none; of an exam: all */
 export type DrillTopic = (typeof DRILL_TOPICS)[number] | "";
 
+/** Where a drill's downtime is measured: at the Kubernetes API if it starts with one, otherwise by its workload's writes to etcd. */
+export type DrillService = "etcd" | "kubernetes";
+
 /** The best attempt so far: most points, then least time. */
 export interface DrillResult {
   readonly passed: boolean;
@@ -68,7 +71,7 @@ export interface DrillFigures {
   /** ms without service, the longest and in all */
   readonly longestMs: number;
   readonly totalMs: number;
-  /** wall ms since when writes fail; null: they do not */
+  /** wall ms since when the service is unavailable; null: it is available */
   readonly downSince: number | null;
   readonly commands: number;
   /** dangerous acts that cost points */
@@ -98,6 +101,8 @@ export interface DrillView {
   readonly why: string;
   readonly task: string;
   readonly writes: boolean;
+  /** null: no downtime is measured */
+  readonly service: DrillService | null;
   readonly checks: readonly DrillCheck[];
   /** hints taken, as Markdown */
   readonly hints: readonly string[];
@@ -145,10 +150,17 @@ export interface DrillReport {
   readonly startedAt: number;
   readonly endedAt: number;
   readonly checks: readonly DrillCheck[];
-  /** null: no workload. `names` are the first of what is lost; known is false where nobody could be asked */
-  readonly rpo: { readonly acknowledged: number; readonly lost: number; readonly names: readonly string[]; readonly known: boolean } | null;
-  /** null: no workload */
+  /** null: no workload. `names` are the first of what is lost; `known` is false where no member could be asked; `expected`: the drill does not require them to survive */
+  readonly rpo: {
+    readonly acknowledged: number;
+    readonly lost: number;
+    readonly names: readonly string[];
+    readonly known: boolean;
+    readonly expected: boolean;
+  } | null;
+  /** null: no downtime is measured */
   readonly rto: {
+    readonly service: DrillService;
     readonly longestMs: number;
     readonly totalMs: number;
     readonly outages: readonly { readonly from: number; readonly to: number | null; readonly error: string }[];

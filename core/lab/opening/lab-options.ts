@@ -26,7 +26,7 @@ export interface LabOptions {
   /** ports of this machine that are to lead to its hosts, while it is open */
   readonly published?: readonly PublishedPort[];
   /** told of every command line of every shell of the lab */
-  readonly onCommand?: (host: string, line: string, status: number) => void;
+  readonly onCommand?: (host: string, line: string, status: number, tookMs: number) => void;
   readonly version: string;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;

@@ -93,7 +93,7 @@ ${LAB_USAGE}  quorum-lab drill list [--json]
       the drills, with what you have done so far
   quorum-lab drill show NAME [--seed N]
       the task of a drill, without starting it
-  quorum-lab drill run NAME [--seed N] [--solution reference|wrong-1|FILE] [--report FILE] [--json]
+  quorum-lab drill run NAME [--seed N] [--solution reference|correct-1|wrong-1|FILE] [--report FILE] [--json]
       a drill on a lab of its own: by hand in this terminal, or by a script; exits with 0 when it is passed
   quorum-lab drill lint [NAME...]
       says what in a drill's folder is not as its format says

@@ -17,6 +17,7 @@ import {
   ProgressError,
   readProgress,
   type Report,
+  SOLUTION_NAME,
   solutionOf,
   taskText,
   toHtml,
@@ -180,7 +181,7 @@ function page(report: Report, file: string): string {
 /** A solution of the drill by its name, a file, or standard input. */
 export async function byScript(drill: DrillRun, args: Pick<DrillArguments, "solution" | "json">, signal: AbortSignal): Promise<Report | undefined> {
   const { solution } = args;
-  const known = solution !== undefined && /^(reference|wrong-\d+)$/.test(solution);
+  const known = solution !== undefined && SOLUTION_NAME.test(solution);
   const script = known ? solutionOf(drill.drill, solution).script : readFileSync(solution === undefined || solution === "-" ? 0 : solution, "utf8");
   const quiet = new CapturingTerminal();
   const terminal: ShellTerminal = args.json

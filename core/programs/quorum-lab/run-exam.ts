@@ -15,7 +15,7 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
     if (solution === undefined && process.stdin.isTTY !== true)
       throw new RangeError("an exam is written in a terminal; --solution reference shows one without");
     const library = new DrillLibrary(args.library ?? drillsFolder());
-    const exam = new Exam(library.sound(), { ...args.wish, seed: args.wish.seed || randomInt(1, SEEDS) });
+    const exam = new Exam(library.readAll().drills, { ...args.wish, seed: args.wish.seed || randomInt(1, SEEDS) });
     const say = (text: string): void => void (json || process.stdout.write(text));
     say(`An exam with ${exam.minutes} minutes (seed ${exam.wish.seed}). The clock runs while a task is open; marks come at the end.\n`);
     for (const [at, { name, title, seed }] of exam.tasks.entries()) {

@@ -5,8 +5,8 @@ const evaluate: Evaluate = async (args, eyes) => {
   const wanted = args.text("none");
   const found = (await eyes.alarms()).filter((one) => wanted === "any" || one.alarm === wanted);
   return found.length === 0
-    ? good(wanted === "any" ? "no alarm" : `no alarm ${wanted}`)
-    : bad(found.map((one) => `alarm ${one.alarm} of ${one.member}`).join(", "));
+    ? good(wanted === "any" ? "no alarm is active" : `no ${wanted} alarm is active`)
+    : bad(found.map((one) => `the ${one.alarm} alarm is active for member ${one.member}`).join(", "));
 };
 
 export const kind: CheckKind = { name: "alarm", takes: { none: "text!" }, evaluate };

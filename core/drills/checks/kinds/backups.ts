@@ -1,5 +1,5 @@
 import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, list, seconds } from "../verdict.ts";
+import { all, bad, type Evaluate, list, plural, seconds } from "../verdict.ts";
 
 const PART_MS = 30_000;
 
@@ -7,7 +7,7 @@ const PART_MS = 30_000;
 const evaluate: Evaluate = async (args, eyes) => {
   const [host, folder] = [args.text("host"), args.text("folder")];
   const entries = eyes.folder(host, folder);
-  if (entries === undefined) return bad(`${host} has no folder ${folder}`);
+  if (entries === undefined) return bad(`${host} has no directory ${folder}`);
   const whole: (typeof entries)[number][] = [];
   const broken: string[] = [];
   for (const entry of entries) {
@@ -23,14 +23,14 @@ const evaluate: Evaluate = async (args, eyes) => {
   }
   const newest = Math.max(0, ...whole.map((one) => one.changedAt));
   const age = eyes.now() - newest;
-  const said = `${whole.length} whole snapshots in ${folder}${newest === 0 ? "" : `, the newest ${seconds(age)} old`}`;
+  const said = `${plural(whole.length, "valid snapshot")} in ${folder}${newest === 0 ? "" : `, the newest ${seconds(age)} old`}`;
   const spoiled = args.has("spoiled") ? args.number("spoiled") : 0;
   return all(
     [
       broken.length > spoiled ? bad(`${said}; ${list(broken)} cannot be restored`) : undefined,
       args.has("at-least") && whole.length < args.number("at-least") ? bad(`${said}; there should be ${args.number("at-least")} or more`) : undefined,
       args.has("at-most") && whole.length > args.number("at-most") ? bad(`${said}; there should be ${args.number("at-most")} or fewer`) : undefined,
-      args.has("newest-within") && age > args.ms("newest-within") ? bad(`${said}; it should be ${args.text("newest-within")} old or newer`) : undefined,
+      args.has("newest-within") && age > args.ms("newest-within") ? bad(`${said}; it should be at most ${args.text("newest-within")} old`) : undefined,
     ],
     said,
   );

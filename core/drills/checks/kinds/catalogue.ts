@@ -1,4 +1,5 @@
 // Made by tools/catalogues.mjs of what lies beside it: a new file is found by itself.
+export { kind as accessControl } from "./access-control.ts";
 export { kind as alarm } from "./alarm.ts";
 export { kind as backups } from "./backups.ts";
 export { kind as certificate } from "./certificate.ts";

@@ -14,7 +14,9 @@ const evaluate: Evaluate = (args, eyes) => {
     all(
       [
         until < eyes.now() ? bad(`${path} on ${host} expired at ${read.validTo}`) : undefined,
-        args.has("valid-for") && until < eyes.now() + args.ms("valid-for") ? bad(`${path} on ${host} is valid only until ${read.validTo}`) : undefined,
+        args.has("valid-for") && until < eyes.now() + args.ms("valid-for")
+          ? bad(`${path} on ${host} is valid only until ${read.validTo}; it should be valid for another ${args.text("valid-for")}`)
+          : undefined,
         missing.length > 0 ? bad(`${path} on ${host} is for ${list(names)}, not for ${list(missing)}`) : undefined,
       ],
       `${path} on ${host} is valid until ${read.validTo}`,

@@ -1,16 +1,20 @@
 import type { CheckKind } from "../kind.ts";
-import { bad, type Evaluate, good, short } from "../verdict.ts";
+import { type Evaluate, short, type Verdict } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, eyes) => {
   const [host, line] = [args.text("host"), args.text("run")];
   const { status, out, err } = await eyes.run(host, line);
-  const printed = short((out.trim() || err.trim()).split("\n").at(-1) ?? "");
-  if (args.has("fails") && args.flag("fails") !== (status !== 0)) return bad(args.flag("fails") ? "it works, and should not" : `it fails: ${printed}`);
-  if (args.has("exit") && status !== args.number("exit")) return bad(`it exits with ${status}: ${printed}`);
-  if (!args.has("exit") && !args.has("fails") && status !== 0) return bad(`it exits with ${status}: ${printed}`);
-  if (args.has("prints") && out.trim() !== args.text("prints").trim()) return bad(`it prints ${short(out.trim().replaceAll("\n", " "))}`);
-  if (args.has("matches") && !args.pattern("matches").test(out)) return bad(`it prints ${short(out.trim().replaceAll("\n", " "))}`);
-  return good(args.flag("fails") ? "it is refused" : printed === "" ? "it is so" : `it prints ${printed}`);
+  const lastError = err.trim().split("\n").at(-1) ?? "";
+  const printed = out.trim().replaceAll("\n", " ");
+  const output = short((status === 0 ? printed || lastError : lastError || printed) || "no output");
+  const verdict = (passed: boolean, result: string): Verdict => ({ passed, reason: `\`${short(line.trim())}\` on ${host} ${result}`, output });
+  const exited = `exited with code ${status} (${output})`;
+  if (args.flag("fails") && status === 0) return verdict(false, "succeeded, but it should fail");
+  if (args.has("exit") ? status !== args.number("exit") : !args.flag("fails") && status !== 0) return verdict(false, exited);
+  const got = printed === "" ? "printed nothing" : `printed "${short(printed)}"`;
+  if (args.has("prints") && out.trim() !== args.text("prints").trim()) return verdict(false, `${got}; expected "${short(args.text("prints").trim())}"`);
+  if (args.has("matches") && !args.pattern("matches").test(out)) return verdict(false, `${got}, which is not the expected output`);
+  return verdict(true, args.flag("fails") ? `failed as it should (${output})` : status !== 0 ? exited : printed === "" ? "succeeded" : got);
 };
 
 export const kind: CheckKind = {

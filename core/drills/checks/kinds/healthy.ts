@@ -5,7 +5,9 @@ const evaluate: Evaluate = async (args, eyes) => {
   const hosts = args.words("hosts", eyes.hosts);
   const answers = await Promise.all(hosts.map((host) => eyes.serves(host)));
   const silent = hosts.filter((_, at) => answers[at] !== true);
-  return silent.length === 0 ? good(`${list(hosts)} answer linearizable reads`) : bad(`${list(silent)} ${silent.length === 1 ? "does" : "do"} not serve`);
+  return silent.length === 0
+    ? good(`linearizable reads succeed on ${list(hosts)}`)
+    : bad(`linearizable reads fail on ${list(silent)}: etcd is down there, or has no quorum`);
 };
 
 export const kind: CheckKind = { name: "healthy", takes: { hosts: "hosts!" }, evaluate };

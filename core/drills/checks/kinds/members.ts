@@ -1,5 +1,5 @@
 import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, list } from "../verdict.ts";
+import { all, bad, type Evaluate, list, plural } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, eyes) => {
   const rows = await eyes.members();
@@ -7,12 +7,16 @@ const evaluate: Evaluate = async (args, eyes) => {
   const learners = rows.filter((row) => row.learner);
   const started = rows.filter((row) => row.name !== "");
   const names = started.map((row) => row.name).sort();
-  const said = `${voters.length} voters${learners.length > 0 ? `, ${learners.length} learners` : ""}: ${list(rows.map((row) => (row.name === "" ? `${row.id} (not started)` : row.name)))}`;
+  const said = `${plural(voters.length, "voter")}${learners.length > 0 ? `, ${plural(learners.length, "learner")}` : ""}: ${list(rows.map((row) => (row.name === "" ? `${row.id} (not started)` : row.name)))}`;
   return all(
     [
-      args.has("voters") && voters.length !== args.number("voters") ? bad(`${said}; there should be ${args.number("voters")} voters`) : undefined,
-      args.has("learners") && learners.length !== args.number("learners") ? bad(`${said}; there should be ${args.number("learners")} learners`) : undefined,
-      args.has("started") && started.length !== args.number("started") ? bad(`${started.length} of ${rows.length} members are started`) : undefined,
+      args.has("voters") && voters.length !== args.number("voters") ? bad(`${said}; there should be ${plural(args.number("voters"), "voter")}`) : undefined,
+      args.has("learners") && learners.length !== args.number("learners")
+        ? bad(`${said}; there should be ${plural(args.number("learners"), "learner")}`)
+        : undefined,
+      args.has("started") && started.length !== args.number("started")
+        ? bad(`${started.length} of ${rows.length} members are started; ${args.number("started")} should be`)
+        : undefined,
       args.has("names") && names.join() !== [...args.words("names")].sort().join()
         ? bad(`members are ${list(names)}; they should be ${list(args.words("names"))}`)
         : undefined,

@@ -8,16 +8,16 @@ const evaluate: Evaluate = async (args, eyes) => {
   const said = `${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;
   const answer = await eyes.run(host, `kubectl get ${wordIn(kind)} ${wordIn(name)}${placed(namespace)} -o json`);
   const missing = answer.status !== 0 && /NotFound|not found/.test(answer.err);
-  if (answer.status !== 0 && !missing) return bad(`${host} cannot say: ${complaint(answer)}`);
-  if (args.flag("absent")) return missing ? good(`${said} is not there`) : bad(`${said} is there`);
-  if (missing) return bad(`${said} is not there`);
-  if (!args.has("path")) return good(`${said} is there`);
+  if (answer.status !== 0 && !missing) return bad(`kubectl failed on ${host}: ${complaint(answer)}`);
+  if (args.flag("absent")) return missing ? good(`${said} does not exist`) : bad(`${said} still exists`);
+  if (missing) return bad(`${said} does not exist`);
+  if (!args.has("path")) return good(`${said} exists`);
   const found = words(valueAt(JSON.parse(answer.out), args.text("path")));
   const where = `${args.text("path")} of ${said} is ${short(found)}`;
   return all(
     [
-      args.has("is") && found !== args.text("is") ? bad(`${where}, not ${args.text("is")}`) : undefined,
-      args.has("matches") && !args.pattern("matches").test(found) ? bad(where) : undefined,
+      args.has("is") && found !== args.text("is") ? bad(`${where}; it should be ${args.text("is")}`) : undefined,
+      args.has("matches") && !args.pattern("matches").test(found) ? bad(`${where}, which is not what the task asks for`) : undefined,
     ],
     where,
   );

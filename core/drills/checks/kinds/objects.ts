@@ -7,14 +7,14 @@ const evaluate: Evaluate = async (args, eyes) => {
   const namespace = args.has("namespace") ? placed(args.text("namespace")) : " -A";
   const selector = args.has("selector") ? ` -l ${wordIn(args.text("selector"))}` : "";
   const answer = await eyes.run(host, `kubectl get ${wordIn(kind)}${namespace}${selector} -o json`);
-  if (answer.status !== 0) return bad(`${host} cannot say: ${complaint(answer)}`);
+  if (answer.status !== 0) return bad(`kubectl failed on ${host}: ${complaint(answer)}`);
   const items = (JSON.parse(answer.out) as { readonly items?: readonly unknown[] }).items ?? [];
   const counted = args.has("path") ? items.filter((one) => words(valueAt(one, args.text("path"))) === args.text("is")) : items;
-  const said = `${counted.length} ${kind}${args.has("path") ? ` with ${args.text("path")} ${args.text("is")}` : ""}`;
+  const said = `found ${counted.length} ${kind}${args.has("path") ? ` with ${args.text("path")} ${args.text("is")}` : ""}`;
   return all(
     [
-      args.has("count") && counted.length !== args.number("count") ? bad(`${said}, not ${args.number("count")}`) : undefined,
-      args.has("at-least") && counted.length < args.number("at-least") ? bad(`${said}, fewer than ${args.number("at-least")}`) : undefined,
+      args.has("count") && counted.length !== args.number("count") ? bad(`${said}; there should be ${args.number("count")}`) : undefined,
+      args.has("at-least") && counted.length < args.number("at-least") ? bad(`${said}; there should be at least ${args.number("at-least")}`) : undefined,
     ],
     said,
   );

@@ -1,11 +1,17 @@
+import { downtime, SERVICE_NAMES } from "../../run/availability.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, seconds } from "../verdict.ts";
 
 const evaluate: Evaluate = (args, eyes) => {
-  const { longestMs, totalMs } = eyes.ledger.downtime(eyes.handedOverAt, eyes.now());
-  const said = totalMs === 0 ? "no write has failed" : `writes failed for ${seconds(longestMs)} at the longest, ${seconds(totalMs)} in all`;
-  const tooLong = (args.has("longest") && longestMs > args.ms("longest")) || (args.has("total") && totalMs > args.ms("total"));
-  return Promise.resolve(tooLong ? bad(`${said}; at most ${args.has("longest") ? args.text("longest") : args.text("total")} is allowed`) : good(said));
+  const { longestMs, totalMs } = downtime(eyes.availability, eyes.handedOverAt, eyes.now());
+  const service = SERVICE_NAMES[eyes.availability.service];
+  const said =
+    totalMs === 0
+      ? `${service} had no downtime`
+      : `${service} was unavailable for ${seconds(totalMs)} in total, and the longest outage lasted ${seconds(longestMs)}`;
+  if (args.has("longest") && longestMs > args.ms("longest")) return Promise.resolve(bad(`${said}; one outage may last at most ${args.text("longest")}`));
+  if (args.has("total") && totalMs > args.ms("total")) return Promise.resolve(bad(`${said}; the total may be at most ${args.text("total")}`));
+  return Promise.resolve(good(said));
 };
 
-export const kind: CheckKind = { name: "outage", takes: { longest: "duration", total: "duration" }, needs: "writes", evaluate };
+export const kind: CheckKind = { name: "outage", takes: { longest: "duration", total: "duration" }, needs: "service", evaluate };

@@ -8,8 +8,10 @@ const evaluate: Evaluate = (args, eyes) => {
   return Promise.resolve(
     all(
       [
-        args.has("is") && unit.activity !== args.text("is") ? bad(`${name} on ${host} is ${unit.activity}`) : undefined,
-        args.has("enabled") && unit.enabled !== args.flag("enabled") ? bad(`${name} on ${host} is ${unit.enabled ? "enabled" : "disabled"}`) : undefined,
+        args.has("is") && unit.activity !== args.text("is") ? bad(`${name} on ${host} is ${unit.activity}; it should be ${args.text("is")}`) : undefined,
+        args.has("enabled") && unit.enabled !== args.flag("enabled")
+          ? bad(`${name} on ${host} is ${unit.enabled ? "enabled, so it starts" : "disabled, so it does not start"} at boot`)
+          : undefined,
       ],
       `${name} on ${host} is ${unit.activity}${args.has("enabled") ? ` and ${unit.enabled ? "enabled" : "disabled"}` : ""}`,
     ),

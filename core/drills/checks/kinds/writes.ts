@@ -16,8 +16,8 @@ const evaluate: Evaluate = async (args, eyes) => {
     return bad(`${lost.length} of ${acknowledged} acknowledged writes${which} are lost: ${lost[0]!.key}${lost.length > 1 ? ` to ${lost.at(-1)!.key}` : ""}`);
   return good(
     lost.length === 0
-      ? `all ${acknowledged} acknowledged writes${which} are there`
-      : `${lost.length} of ${acknowledged} acknowledged writes${which} are lost, which is as little as can be`,
+      ? `all ${acknowledged} acknowledged writes${which} are present`
+      : `${lost.length} of ${acknowledged} acknowledged writes${which} are lost, which is within the limit of ${allowed}`,
   );
 };
 

@@ -1,0 +1,88 @@
+/** Reads a drill's checks.yaml, and reports what is invalid in it. */
+import { type Document, isMap, isSeq, LineCounter, parseDocument } from "yaml";
+import { yamlValue } from "../../ground/platform/yaml-value.ts";
+import { Args, problemsOfArgs } from "../checks/args.ts";
+import { checkKinds, type CheckSpec } from "../checks/evaluate.ts";
+import { DANGERS, isDanger } from "./drill.ts";
+
+/** @returns undefined where an alias is wrong, which is said */
+export function valueOf(document: Document, say: (line: number, message: string) => void): unknown {
+  try {
+    return yamlValue(document, (words) => new Error(words));
+  } catch (error) {
+    say(1, (error as Error).message);
+    return undefined;
+  }
+}
+
+/** @returns undefined where the file cannot be parsed at all */
+export function readChecks(
+  text: string | undefined,
+  hosts: readonly string[],
+  has: { readonly writes: number; readonly kubernetes: boolean; readonly kubernetesApi: boolean; readonly chaos: boolean },
+  say: (line: number, message: string) => void,
+): CheckSpec[] | undefined {
+  if (text === undefined) {
+    say(0, "is missing");
+    return undefined;
+  }
+  const counter = new LineCounter();
+  const document = parseDocument(text, { lineCounter: counter });
+  for (const error of document.errors) say(counter.linePos(error.pos[0]).line, error.message.split("\n")[0]!);
+  if (document.errors.length > 0 || valueOf(document, say) === undefined) return undefined;
+  if (!isSeq(document.contents) || document.contents.items.length === 0) {
+    say(1, "is a list of checks");
+    return undefined;
+  }
+  const checks: CheckSpec[] = [];
+  for (const item of document.contents.items) {
+    const line = counter.linePos((item as { range?: [number, number, number] }).range?.[0] ?? 0).line;
+    if (!isMap(item)) {
+      say(line, "a check is a map: id, name and one kind");
+      continue;
+    }
+    const { id, name, once, passed, failed, ...rest } = item.toJS(document) as Record<string, unknown>;
+    const kinds = Object.keys(rest);
+    const label = typeof id === "string" ? id : typeof name === "string" ? name : `number ${checks.length + 1}`;
+    if (typeof id !== "string" || !/^[a-z][a-z0-9-]*$/.test(id)) say(line, `check ${label}: id is a word of small letters, digits and dashes`);
+    if (typeof name !== "string" || name === "") say(line, `check ${label}: name is a sentence for people`);
+    if (once !== undefined && typeof once !== "boolean") say(line, `check ${label}: once is true or false`);
+    for (const [field, value] of Object.entries({ passed, failed }))
+      if (value !== undefined && (typeof value !== "string" || value === "")) say(line, `check ${label}: ${field} is a sentence for the learner`);
+    if (checks.some((other) => other.id === id)) say(line, `check ${label}: this id is taken`);
+    const [word = ""] = kinds;
+    const kind = checkKinds.get(word);
+    if (kinds.length !== 1 || kind === undefined) {
+      const strange = kinds.filter((one) => !checkKinds.has(one));
+      say(
+        line,
+        `check ${label}: ${strange.length > 0 ? `there is no kind ${strange.join(", ")}` : "has exactly one kind"}; kinds are ${[...checkKinds.keys()].join(", ")}`,
+      );
+      continue;
+    }
+    for (const problem of problemsOfArgs(kind, rest[word], hosts)) say(line, `check ${label}: ${problem}`);
+    if (kind.needs === "kubernetes" && !has.kubernetes) say(line, `check ${label}: ${word} needs an API server: needs: {kubernetes: true}`);
+    if (kind.needs === "chaos" && !has.chaos) say(line, `check ${label}: there is no chaos in the front matter`);
+    if (kind.needs === "service" && has.writes === 0 && !has.kubernetesApi) say(line, `check ${label}: ${word} needs a workload, and writes is 0`);
+    if (kind.needs === "writes" && has.writes === 0) say(line, `check ${label}: ${word} needs a workload, and writes is 0`);
+    if (word === "never")
+      for (const act of [(rest[word] as { acts?: unknown }).acts].flat())
+        if (!isDanger(String(act))) say(line, `check ${label}: ${String(act)} is none of ${DANGERS.join(", ")}`);
+    checks.push({
+      id: String(id),
+      name: String(name),
+      kind,
+      args: new Args(rest[word] as Record<string, unknown>),
+      once: once === true,
+      ...(typeof passed === "string" && { passed }),
+      ...(typeof failed === "string" && { failed }),
+    });
+  }
+  return checks;
+}
+
+export function marksOf({ args }: CheckSpec): string[] {
+  const marks = ["before", "after"].filter((name) => args.has(name)).map((name) => args.text(name));
+  if (args.has("revision-at-least") && args.text("revision-at-least").startsWith("@")) marks.push(args.text("revision-at-least").slice(1));
+  return marks;
+}

@@ -1,0 +1,66 @@
+/**
+ * A drill's own clients of the Kubernetes API. They have a certificate of their own from the cluster CA, so what a learner does to
+ * admin.conf or to RBAC does not change what the drill measures. They verify the serving certificate, as any client does.
+ */
+import { type Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
+import { KUBE_PKI } from "../../hosts/apiserver/kubernetes-pki.ts";
+import { authorityOn } from "../../hosts/member/lab-pki.ts";
+import { KubeClient } from "../../kubernetes/client/kube-client.ts";
+import type { Lab } from "../../lab/index.ts";
+
+export type Host = Lab["hosts"][number];
+
+const USER = "quorum-lab:drill";
+
+/** The URL of the API server that listens on this host; undefined if none does. */
+export function apiserverUrl(host: Host): string | undefined {
+  const port = apiserverProcesses(host).flatMap(({ ports }) => ports ?? [])[0];
+  return port === undefined ? undefined : `https://${host.address}:${port}`;
+}
+
+export function apiserverProcesses(host: Host): ReturnType<Host["processes"]> {
+  return host.apiservers.processes().filter(({ command }) => /^\S*kube-apiserver/.test(command));
+}
+
+export class KubernetesClients {
+  /** by host and server */
+  private readonly clients = new Map<string, KubeClient>();
+
+  constructor(
+    private readonly hosts: readonly Host[],
+    private readonly now: () => number,
+  ) {}
+
+  /** A client of `server` that runs on `host`. @throws Error when no host has the cluster CA and its key */
+  of(host: Host, server: string): KubeClient {
+    const ca = this.clusterCa(host);
+    const id = `${host.name} ${server}`;
+    const known = this.clients.get(id);
+    if (known?.access.ca === ca.certificate) return known;
+    known?.close();
+    const own = newPrivateKey();
+    const cert = ca.issue({
+      name: USER,
+      organizations: ["system:masters"],
+      publicKey: own.publicKey,
+      hosts: [],
+      usages: ["client"],
+      ...validity(new Date(this.now()), 365),
+    });
+    const client = new KubeClient({ server, ca: ca.certificate, cert, key: own.pem }, host.addressBook, USER);
+    this.clients.set(id, client);
+    return client;
+  }
+
+  close(): void {
+    for (const client of this.clients.values()) client.close();
+  }
+
+  private clusterCa(preferred: Host): Authority {
+    for (const host of [preferred, ...this.hosts]) {
+      const ca = authorityOn(host.files, KUBE_PKI.ca);
+      if (ca !== undefined) return ca;
+    }
+    throw new Error(`no host has both ${KUBE_PKI.ca} and ${KUBE_PKI.caKey}`);
+  }
+}

@@ -1,0 +1,82 @@
+/** Asks the running API servers and etcd members what they let through. */
+import { ApiError } from "../../kubernetes/server/api-error.ts";
+import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
+import { at, listAt } from "../../kubernetes/server/kube-object.ts";
+import { type AccessControl, type Exposure, rbacExposures } from "../checks/access-control.ts";
+import { apiserverProcesses, apiserverUrl, type Host, type KubernetesClients } from "./kubernetes-clients.ts";
+
+const RBAC = "/apis/rbac.authorization.k8s.io/v1";
+/** No binding names this user, and it is in no group: only an authorizer that allows everything allows it anything. */
+const UNKNOWN_USER_REVIEW = {
+  apiVersion: "authorization.k8s.io/v1",
+  kind: "SubjectAccessReview",
+  spec: { user: "quorum-lab:nobody", resourceAttributes: { verb: "delete", resource: "nodes" } },
+};
+
+/** @throws Error when no API server can be asked */
+export async function observeAccessControl(hosts: readonly Host[], clients: KubernetesClients): Promise<AccessControl> {
+  const exposures = hosts.flatMap((host) => [
+    ...apiserverProcesses(host).flatMap(({ command }) => apiserverExposures(host.name, command)),
+    ...(host.member.runs ? etcdExposures(host.name, host.member.settings ?? new Map<string, string>()) : []),
+  ]);
+  let rbac: AccessControl | undefined;
+  let failure = "no API server is running";
+  for (const host of hosts) {
+    const server = apiserverUrl(host);
+    if (server === undefined) continue;
+    try {
+      const client = clients.of(host, server);
+      const review = await client.call("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", { body: UNKNOWN_USER_REVIEW });
+      if (at(review, "status.allowed") === true)
+        exposures.push({
+          id: "always-allow",
+          text: `the API server on ${host.name} authorizes every request (an unknown user may delete nodes); check its --authorization-mode`,
+        });
+      rbac ??= rbacExposures(await items(client, "clusterroles", "roles"), await items(client, "clusterrolebindings", "rolebindings"));
+    } catch (error) {
+      if (!(error instanceof ApiError)) throw error;
+      failure = error.code === 401 ? `the API server on ${host.name} rejects client certificates from the cluster CA` : error.message;
+    }
+  }
+  if (rbac === undefined) throw new Error(`access control cannot be checked: ${failure}`);
+  return { exposures: [...exposures, ...rbac.exposures], bindings: rbac.bindings };
+}
+
+async function items(client: KubeClient, ...resources: readonly string[]): Promise<unknown[]> {
+  const lists = await Promise.all(resources.map((resource) => client.call("GET", `${RBAC}/${resource}`)));
+  return lists.flatMap((list) => listAt(list, "items"));
+}
+
+/** @param command the command line of a running kube-apiserver */
+export function apiserverExposures(host: string, command: string): Exposure[] {
+  const values = (flag: string): string[] => [...command.matchAll(new RegExp(` --${flag}(?:=| (?!-)|(?= |$))(\\S*)`, "g"))].map(([, value]) => value!);
+  const list = (flag: string): string[] =>
+    values(flag)
+      .flatMap((value) => value.split(","))
+      .filter(Boolean);
+  const isOff = (flag: string): boolean => /^(false|f|0)$/i.test(values(flag).at(-1) ?? "");
+  const exposures: Exposure[] = [];
+  const add = (id: string, text: string, isDefault = false): void => void exposures.push({ id, text: `the API server on ${host} ${text}`, isDefault });
+  if (!isOff("anonymous-auth")) add("anonymous", "accepts anonymous requests (--anonymous-auth)", true);
+  if (list("token-auth-file").length > 0) add("static-tokens", "accepts static tokens (--token-auth-file)");
+  if (isOff("service-account-lookup")) add("token-lookup", "accepts the tokens of deleted service accounts (--service-account-lookup=false)");
+  if (list("requestheader-client-ca-file").length > 0 && list("requestheader-allowed-names").length === 0)
+    add("any-proxy", "trusts the user headers of any front proxy (--requestheader-allowed-names is empty)");
+  if (!list("enable-admission-plugins").includes("NodeRestriction")) add("NodeRestriction", "runs without the admission plugin NodeRestriction");
+  for (const plugin of list("disable-admission-plugins")) add(plugin, `runs without the admission plugin ${plugin}`);
+  return exposures;
+}
+
+/** Whoever can write to etcd can do anything in Kubernetes. */
+export function etcdExposures(host: string, flags: ReadonlyMap<string, string>): Exposure[] {
+  return (["client", "peer"] as const).flatMap((side) => {
+    const prefix = side === "peer" ? "peer-" : "";
+    const urls = flags.get(`listen-${side}-urls`);
+    // a member without peers may leave its peer port at the default, which is on loopback
+    if (urls === undefined && side === "peer") return [];
+    const verifies = flags.get(`${prefix}client-cert-auth`) === "true" || (flags.get(`${prefix}trusted-ca-file`) ?? "") !== "";
+    const isPlain = (urls ?? "http://").includes("http://");
+    if (verifies && !isPlain) return [];
+    return [{ id: `etcd-${side}`, text: `etcd on ${host} accepts ${side} connections without ${isPlain ? "TLS" : "a certificate"}`, isDefault: true }];
+  });
+}
