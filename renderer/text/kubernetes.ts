@@ -139,7 +139,7 @@ export const kubernetesText = {
   operation: ({ op, key, asked, keys }: EtcdOperation): string => {
     switch (op) {
       case "get":
-        return `read ${key}`;
+        return key.endsWith("/") ? "read the current revision" : `read ${key}`;
       case "range":
         return `read ${keys === 0 ? "what is" : plural(keys, "key")} from ${key}${asked === 0 ? "" : ` as of revision ${count(asked)}`}`;
       case "put":
@@ -150,11 +150,11 @@ export const kubernetesText = {
         return "grant a lease";
     }
   },
-  outcome: ({ op, outcome, revision, found, error }: EtcdOperation): string => {
+  outcome: ({ op, key, outcome, revision, found, error }: EtcdOperation): string => {
     if (outcome === "conflict") return found === 0 ? "not done: the key is gone" : `not done: it is at ${count(found)} already`;
     if (outcome !== "done") return error;
     if (op === "put" || op === "delete") return `done: revision ${count(revision)}`;
-    if (op === "get") return found === 0 ? "not there" : `mod_revision ${count(found)}, store at ${count(revision)}`;
+    if (op === "get" && !key.endsWith("/")) return found === 0 ? "not there" : `mod_revision ${count(found)}, store at ${count(revision)}`;
     return revision === 0 ? "done" : `store at ${count(revision)}`;
   },
   entry: (index: number, term: number) => `entry ${count(index)} of term ${count(term)}`,
@@ -218,7 +218,10 @@ export const kubernetesText = {
     toSnapshots: "Restore it in Snapshots",
     toDrills: "The drill about it",
     all: {
-      memory: ["Two answers to one question", "The first line has the API server ask etcd. The second allows it to answer from memory, as controllers ask."],
+      memory: [
+        "Two answers to one question",
+        "For the first line the API server asks etcd for its revision and waits until its cache has it. The second is answered from memory at once.",
+      ],
       away: ["etcd does not answer", "Without a quorum the first question fails, the second does not: memory is enough for it. Then let the members go on."],
       refuses: ["etcd only reads", "The alarm NOSPACE, raised by hand: writes are refused, reads go on. The last line ends it."],
       past: [
@@ -233,7 +236,7 @@ export const kubernetesText = {
   cacheColumns: { resource: "resource", objects: "objects", streams: "watches" },
   cacheState: { filling: "filling", "cut off": "cut off", watching: "" },
   cacheAhead: "ahead of etcd",
-  noCaches: "No cache has been filled yet: the first list or watch of a resource fills one.",
+  noCaches: "No cache holds an object yet.",
   streams: "Watches",
   streamColumns: { server: "API server", who: "who", what: "what", from: "from", at: "up to", events: "events", bookmarks: "bookmarks", state: "state" },
   fromNow: "now",

@@ -34,6 +34,7 @@ beforeEach(async () => {
     newUid: () => `uid-${++uid}`,
     log: () => undefined,
   });
+  api.start();
   maps = of("configmaps");
   await of("namespaces").writes.create("", { metadata: { name: "default" } }, context);
 });
@@ -256,18 +257,13 @@ describe("watches", () => {
     end();
   });
 
-  it("begin now where the client's revision is not there any more, and say so", async () => {
+  it("from before what the cache knows end with 410", async () => {
     await maps.writes.create("default", map("a"), context);
     const { resourceVersion } = await maps.reads.list("default", EVERYTHING);
     await maps.writes.create("default", map("b"), context);
-    store.compact(store.revision);
+    store.breakWatches(new StoreError("compacted", "etcdserver: mvcc: required revision has been compacted"));
+    await expect.poll(() => api.cacheFacts().every(({ state }) => state === "watching")).toBe(true);
     expect((await watched({ resourceVersion })).errors).toEqual([410]);
-  });
-
-  it("from before what the cache knows end with 410", async () => {
-    await maps.writes.create("default", map("a"), context);
-    await maps.writes.create("default", map("b"), context);
-    await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" });
     expect((await watched({ resourceVersion: "1" })).errors).toEqual([410]);
   });
 

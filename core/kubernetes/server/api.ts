@@ -20,7 +20,7 @@ import { WatchCache } from "./watch-cache.ts";
 import { Trace } from "./trace.ts";
 import { controllerAct } from "./trace-act.ts";
 import { type Surroundings, Writes } from "./writes.ts";
-import type { ObjectName } from "../../ground/probe/apiserver-channel.ts";
+import type { CacheFact, ObjectName } from "../../ground/probe/apiserver-channel.ts";
 
 export interface ApiOptions {
   /** the same for all, unless --etcd-servers-overrides says otherwise */
@@ -74,14 +74,15 @@ export class Api {
   constructor(private readonly options: ApiOptions) {
     const { clock, draw, kinds, newUid } = options;
     this.trace = options.trace ?? new Trace(clock);
-    this.trace.caches = () => [...this.caches.values()].map((cache) => cache.fact());
+    // most caches are empty and idle
+    this.trace.caches = () => this.cacheFacts().filter(({ objects, streams, failure }) => objects > 0 || streams > 0 || failure !== "");
     const newSuffix = (): string => Array.from({ length: 5 }, () => ALPHABET[Math.floor(draw() * ALPHABET.length)]).join("");
     const admission = new StandardAdmission({
       plugins: options.plugins ?? new Set(USUAL_PLUGINS),
       changed: (plugin) => this.trace.current?.admitted.push(plugin),
       find: (group, plural, namespace, name) => this.named(group, plural)!.reads.get(namespace, name, "").catch(orUndefined),
       // Kubernetes' plugins ask through a client of their own: that is no step of the request's way
-      list: async (group, plural, namespace) => (await this.trace.outside(() => this.named(group, plural)!.reads.list(namespace, EVERYTHING))).items,
+      list: (group, plural, namespace) => this.trace.outside(() => this.named(group, plural)!.reads.stored(namespace)),
       cached: async (group, plural) =>
         (await this.trace.outside(() => this.named(group, plural)!.reads.list("", { ...EVERYTHING, resourceVersion: "0" }))).items,
       changeQuota: async ({ metadata }, dryRun, make) => {
@@ -152,8 +153,13 @@ export class Api {
       });
   }
 
-  /** Follows CustomResourceDefinitions from now on. */
+  cacheFacts(): CacheFact[] {
+    return [...this.caches.values()].map((cache) => cache.fact());
+  }
+
+  /** Fills every watch cache and follows CustomResourceDefinitions from now on. */
   start(): void {
+    for (const cache of this.caches.values()) cache.start();
     void this.followDefinitions();
   }
 
@@ -163,7 +169,7 @@ export class Api {
     for (const cache of this.caches.values()) cache.close();
   }
 
-  private add(type: ServedType): void {
+  private add(type: ServedType): WatchCache | undefined {
     const { options } = this;
     const brief = isEvent(type);
     const store = new ResourceStore({
@@ -175,16 +181,10 @@ export class Api {
       ttl: brief ? options.eventTtl : 0,
     });
     const id = `${type.group}/${type.version}/${type.plural}`;
-    const cache = (begin?: number): WatchCache => {
-      this.trace.current?.readCache();
-      let found = this.caches.get(id);
-      if (found === undefined) {
-        found = this.trace.outside(() => new WatchCache(store, options.clock, options.log, begin));
-        this.caches.set(id, found);
-      }
-      return found;
-    };
-    this.resources.set(id, { type, reads: new Reads(store, options.watchCache && !brief ? cache : undefined), writes: new Writes(store, this.around) });
+    const cache = options.watchCache && !brief ? new WatchCache(store, options.clock, options.log) : undefined;
+    if (cache !== undefined) this.caches.set(id, cache);
+    this.resources.set(id, { type, reads: new Reads(store, cache, () => this.trace.current?.readCache()), writes: new Writes(store, this.around) });
+    return cache;
   }
 
   private remove(type: ServedType): void {
@@ -244,7 +244,7 @@ export class Api {
     for (const type of this.custom) if (!others.includes(type)) this.remove(type);
     const crd = this.crds.get(definition);
     const added = crd === undefined ? [] : customTypes(crd, this.options.kinds);
-    for (const type of added) this.add(type);
+    for (const type of added) this.trace.outside(() => this.add(type)?.start());
     this.custom = [...others, ...added];
     this.revision++;
   }

@@ -5,7 +5,6 @@ import type { Api } from "./api.ts";
 import { isReady, withStatusCondition } from "./conditions.ts";
 import type { DeleteOptions } from "./delete-options.ts";
 import { at, type JsonMap, numberAt, textAt } from "./kube-object.ts";
-import { EVERYTHING } from "./list-options.ts";
 import { matchesLabels, selectorOf } from "./selectors.ts";
 import type { WriteContext } from "./writes.ts";
 
@@ -55,7 +54,7 @@ export async function evict(api: Api, namespace: string, name: string, options: 
   const own = { ...context, manager: "", dryRun };
   const pod = await pods.reads.get(namespace, name);
   const runs = pod.metadata.deletionTimestamp === undefined && !["Succeeded", "Failed", "Pending"].includes(textAt(pod, "status.phase"));
-  const [budget, ...more] = runs ? (await budgets.reads.list(namespace, EVERYTHING)).items.filter((one) => covers(one, pod)) : [];
+  const [budget, ...more] = runs ? (await budgets.reads.stored(namespace)).filter((one) => covers(one, pod)) : [];
   if (more.length > 0) throw new ApiError(500, "", "This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.");
   if (budget !== undefined && !isFree(pod, budget))
     await budgets.writes.change(namespace, budget.metadata.name!, "status", { ...own, manager: "kube-apiserver" }, (found) => charged(found, name, now));

@@ -1,12 +1,12 @@
 /**
  * Reading the objects of one resource: get, list and watch with the meanings of resourceVersion (Kubernetes documentation, "API
- * concepts, resource versions"; apiserver pkg/storage/cacher): what must be of now is asked of etcd, what may be older comes from
- * the watch cache.
+ * concepts, resource versions"; apiserver pkg/storage/cacher). A get that must be current reads etcd. A list that must be current
+ * asks etcd only for its revision, and comes from the watch cache once that has reached it (ConsistentListFromCache, since 1.31).
  */
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, notFound, type Status, tooLargeResourceVersion } from "./api-error.ts";
 import { continueToken } from "./continue-token.ts";
-import { type ListOptions, nameOf, selects } from "./list-options.ts";
+import { EVERYTHING, type ListOptions, nameOf, selects } from "./list-options.ts";
 import type { ObjectEvent, ObjectWatchListener, ResourceStore } from "./resource-store.ts";
 import { groupVersion } from "./served-type.ts";
 import type { WatchCache } from "./watch-cache.ts";
@@ -31,17 +31,19 @@ export interface WatchSink {
 export class Reads {
   constructor(
     private readonly store: ResourceStore,
-    /** undefined: this resource is never cached. `begin`: the revision that one not begun yet begins at, absent: now */
-    private readonly cache: ((begin?: number) => WatchCache) | undefined,
+    /** undefined: this resource is never cached */
+    private readonly cache: WatchCache | undefined,
+    /** called when the cache answers a read */
+    private readonly onCacheRead: () => void,
   ) {}
 
   /** @throws ApiError */
   async get(namespace: string, name: string, resourceVersion = ""): Promise<KubeObject> {
     let found: KubeObject | undefined;
     if (resourceVersion !== "" && this.cache !== undefined) {
-      const cache = this.cache();
-      await cache.upTo(Number(resourceVersion));
-      found = cache.get(namespace, name);
+      await this.cache.upTo(Number(resourceVersion));
+      this.onCacheRead();
+      found = this.cache.get(namespace, name);
     } else found = await this.store.get(namespace, name);
     if (found === undefined) throw notFound(this.store.type, name);
     return found;
@@ -52,15 +54,21 @@ export class Reads {
     const { resourceVersion, match, limit, from } = options;
     const revision = Number(resourceVersion);
     const exact = match === "Exact" || (match === "" && limit > 0 && revision > 0);
-    if (this.cache !== undefined && resourceVersion !== "" && !exact && from === undefined && (limit === 0 || resourceVersion === "0")) {
-      const cache = this.cache();
-      const at = await cache.upTo(revision);
-      return { items: cache.list(namespace).filter((object) => selects(options, object)), resourceVersion: String(at), continue: "", remaining: undefined };
+    const { cache } = this;
+    if (cache !== undefined && !exact && from === undefined) {
+      if (resourceVersion !== "") await cache.upTo(revision);
+      if (resourceVersion !== "" || (await cache.catchesUp(await this.store.revision())))
+        return this.fromCache(cache, namespace, options, resourceVersion === "0" ? 0 : limit);
     }
     const name = nameOf(options.fields);
     if (name !== "" && from === undefined && (namespace !== "" || !this.store.type.namespaced))
       return this.listOne(namespace, name, options, exact ? revision : 0);
     return this.pages(namespace, options, exact ? revision : 0);
+  }
+
+  /** What etcd holds, whatever the cache says: for decisions of the server itself, such as which addresses are free. @throws ApiError */
+  async stored(namespace: string): Promise<readonly KubeObject[]> {
+    return (await this.pages(namespace, EVERYTHING, 0)).items;
   }
 
   /** @returns how to end it */
@@ -75,7 +83,7 @@ export class Reads {
       at = Number(list.resourceVersion);
       after = at;
       if (initialEvents) sink.event("BOOKMARK", this.bookmark(at, { [INITIAL_EVENTS_END]: "true" }));
-    } else if (this.cache !== undefined) await this.cache(after).upTo(0);
+    } else await this.cache?.upTo(0);
     const told = { revision: after };
     const listener: ObjectWatchListener = {
       events: (events) => {
@@ -92,7 +100,7 @@ export class Reads {
       failed: (error) => sink.error(error.status),
     };
     try {
-      const watcher = this.cache === undefined ? this.store.watch(namespace, nameOf(options.fields), after, listener) : this.cache().watch(after, listener);
+      const watcher = this.cache === undefined ? this.store.watch(namespace, nameOf(options.fields), after, listener) : this.cache.watch(after, listener);
       return () => watcher.cancel();
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
@@ -102,13 +110,30 @@ export class Reads {
   }
 
   private async state(namespace: string, options: ListOptions): Promise<ObjectList> {
-    if (this.cache === undefined) return this.pages(namespace, { ...options, limit: 0, from: undefined }, 0);
-    const cache = this.cache();
+    const { cache } = this;
+    if (cache === undefined) return this.pages(namespace, { ...options, limit: 0, from: undefined }, 0);
     let revision = Number(options.resourceVersion);
     // a list by watch that names no revision is as fresh as one from etcd
-    if (options.initialEvents && options.resourceVersion === "") revision = (await this.store.list("", 1, 0)).revision;
-    const at = await cache.upTo(revision);
-    return { items: cache.list(namespace).filter((object) => selects(options, object)), resourceVersion: String(at), continue: "", remaining: undefined };
+    if (options.initialEvents && options.resourceVersion === "") revision = await this.store.revision();
+    await cache.upTo(revision);
+    return this.fromCache(cache, namespace, options, 0);
+  }
+
+  /** Further pages are read from etcd, at the revision of the first. */
+  private fromCache(cache: WatchCache, namespace: string, options: ListOptions, limit: number): ObjectList {
+    this.onCacheRead();
+    const all = cache.list(namespace);
+    const selected = all.filter((object) => selects(options, object));
+    const items = limit > 0 ? selected.slice(0, limit) : selected;
+    const list = { items, resourceVersion: String(cache.seen), continue: "", remaining: undefined };
+    if (limit === 0 || items.length < limit || items.at(-1) === all.at(-1)) return list;
+    const remaining = selectsAll(options) ? all.length - limit : undefined;
+    return { ...list, continue: continueToken(cache.seen, this.keyWithin(namespace, items.at(-1)!)), remaining };
+  }
+
+  /** An object's key without the prefix of the list. */
+  private keyWithin(namespace: string, { metadata }: KubeObject): string {
+    return this.store.type.namespaced && namespace === "" ? `${metadata.namespace ?? ""}/${metadata.name ?? ""}` : (metadata.name ?? "");
   }
 
   private async listOne(namespace: string, name: string, options: ListOptions, revision: number): Promise<ObjectList> {
@@ -122,7 +147,6 @@ export class Reads {
   /** Pages of etcd until the limit is full of what is selected. */
   private async pages(namespace: string, options: ListOptions, revision: number): Promise<ObjectList> {
     const { limit } = options;
-    const plain = options.labels.length === 0 && options.fields.length === 0;
     const items: KubeObject[] = [];
     let from = options.from;
     for (;;) {
@@ -133,13 +157,11 @@ export class Reads {
         if (!selects(options, item)) continue;
         items.push(item);
         if (items.length !== limit || index === page.items.length - 1) continue;
-        const { namespace: home = "", name = "" } = item.metadata;
-        const last = this.store.type.namespaced && namespace === "" ? `${home}/${name}` : name;
-        return { items, resourceVersion: String(at), continue: continueToken(at, last), remaining: undefined };
+        return { items, resourceVersion: String(at), continue: continueToken(at, this.keyWithin(namespace, item)), remaining: undefined };
       }
       if (page.last === undefined) return { items, resourceVersion: String(at), continue: "", remaining: undefined };
       if (limit > 0 && items.length >= limit) {
-        return { items, resourceVersion: String(at), continue: continueToken(at, page.last), remaining: plain ? page.remaining : undefined };
+        return { items, resourceVersion: String(at), continue: continueToken(at, page.last), remaining: selectsAll(options) ? page.remaining : undefined };
       }
       from = { revision: at, start: `${page.last}\0` };
     }
@@ -157,6 +179,10 @@ export class Reads {
       },
     };
   }
+}
+
+function selectsAll({ labels, fields }: ListOptions): boolean {
+  return labels.length === 0 && fields.length === 0;
 }
 
 /** An event as somebody with this selector sees it: an object may come into what is selected, and go out of it. */

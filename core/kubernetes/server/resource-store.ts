@@ -77,6 +77,11 @@ export class ResourceStore {
     return found === undefined ? undefined : this.object(found);
   }
 
+  /** etcd's current revision, by a linearizable read that returns no object. */
+  async revision(): Promise<number> {
+    return (await this.ask(this.options.store.get(this.prefix))).revision;
+  }
+
   /** @param namespace "": all. @throws ApiError 410, 504 */
   async list(namespace: string, limit: number, revision: number, from?: ContinueToken): Promise<ObjectPage> {
     const prefix = this.type.namespaced && namespace !== "" ? `${this.prefix}${namespace}/` : this.prefix;

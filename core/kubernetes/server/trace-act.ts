@@ -123,7 +123,8 @@ export class Act {
       code,
       reason,
       message,
-      source: operations.length > 0 ? "etcd" : this.cached ? "cache" : "own",
+      // a consistent list asks etcd for its revision only
+      source: this.cached && (operations.length === 0 || verb === "list") ? "cache" : operations.length > 0 ? "etcd" : "own",
       resourceVersion,
       items,
       owners,

@@ -71,6 +71,7 @@ beforeEach(async () => {
     log: () => undefined,
     trace,
   });
+  api.start();
   maps = api.named("", "configmaps")!;
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, context);
 });
@@ -143,9 +144,11 @@ describe("what an API server tells", () => {
     trace.start();
     await trace.during({ ...about, verb: "get" }, () => maps.reads.get("default", "a", "0"));
     await trace.during({ ...about, verb: "get" }, () => maps.reads.get("default", "a"));
+    await trace.during({ ...about, verb: "list" }, async () => (await maps.reads.list("default", EVERYTHING)).items[0]!);
     expect(records("request").map(({ source, operations }) => [source, operations.length])).toEqual([
       ["cache", 0],
       ["etcd", 1],
+      ["cache", 1],
     ]);
   });
 
@@ -173,9 +176,11 @@ describe("what an API server tells", () => {
   });
 
   it("says how far each cache is, and once more only when that is news", async () => {
-    await maps.reads.list("", { ...EVERYTHING, resourceVersion: "0" });
+    await create("first");
     trace.start();
-    expect(records("caches").at(-1)!.caches.at(-1)).toMatchObject({ resource: "configmaps", revision: store.revision, objects: 0, state: "watching" });
+    const { caches } = records("caches").at(-1)!;
+    expect(caches.map(({ resource }) => resource).sort()).toEqual(["configmaps", "customresourcedefinitions", "namespaces"]);
+    expect(caches.find(({ resource }) => resource === "configmaps")).toMatchObject({ revision: store.revision, objects: 1, state: "watching" });
     const before = records("caches").length;
     clock.go(3000);
     expect(records("caches")).toHaveLength(before);
@@ -185,7 +190,7 @@ describe("what an API server tells", () => {
       records("caches")
         .at(-1)!
         .caches.find(({ resource }) => resource === "configmaps"),
-    ).toMatchObject({ revision: store.revision, objects: 1 });
+    ).toMatchObject({ revision: store.revision, objects: 2 });
     expect(records("heard")).toMatchObject([{ key: "/registry/configmaps/default/a", revision: store.revision, type: "put", created: true }]);
   });
 

@@ -1,6 +1,6 @@
 /**
  * The objects of one resource in memory, kept fresh by one watch on etcd, and a window of the last events (apiserver
- * pkg/storage/cacher). It serves reads that ask for no more than "not older than", and all watches. It knows nothing of etcd's
+ * pkg/storage/cacher). It serves lists, reads that ask for no more than "not older than", and all watches. It knows nothing of etcd's
  * revisions but what its watch tells: after a restore to an older revision it goes on with what it has, as Kubernetes' does.
  */
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
@@ -21,7 +21,9 @@ const BOOKMARK_MS = 60_000;
 
 interface Waiter {
   readonly revision: number;
-  done(): void;
+  /** it has etcd to fall back on, so it does not wait for a cache that has failed */
+  readonly canFallBack: boolean;
+  done(reached: boolean): void;
 }
 
 export class WatchCache {
@@ -33,7 +35,8 @@ export class WatchCache {
   private revision = 0;
   /** of the oldest event that is not kept any more, or of the list */
   private floor = 0;
-  private filled: Promise<void>;
+  private onReady: () => void = () => undefined;
+  private readonly filled = new Promise<void>((resolve) => (this.onReady = resolve));
   private ready = false;
   private watcher: { cancel(): void } | undefined;
   private timer: Timer | undefined;
@@ -47,15 +50,11 @@ export class WatchCache {
     private readonly store: ResourceStore,
     private readonly clock: Clock,
     private readonly log: (text: string) => void,
-    /**
-     * revision of the first list, 0: now. Kubernetes fills its caches at the start; this one is begun by whoever reads it first, and
-     * must tell a watch also what was written between the client's list and now.
-     */
-    private begin = 0,
-  ) {
-    this.filled = this.fill();
-    // whoever waits for it is told by the wait's own end
-    this.filled.catch(() => undefined);
+  ) {}
+
+  /** Every cache is filled at the server's start: one that was filled only by its first reader would miss what a restore does to it. */
+  start(): void {
+    void this.fill();
     this.beat();
   }
 
@@ -71,23 +70,36 @@ export class WatchCache {
   /** Waits until the cache is filled and not older than `revision`. @throws ApiError 504 */
   async upTo(revision: number): Promise<number> {
     if (!this.ready) await this.within(this.filled);
-    if (this.revision >= revision) return this.revision;
-    await new Promise<void>((resolve, reject) => {
-      const waiter: Waiter = { revision, done: () => (timer.cancel(), this.waiters.delete(waiter), resolve()) };
-      const timer = this.clock.after(FRESH_MS, () => {
-        this.waiters.delete(waiter);
-        reject(tooLargeResourceVersion(revision, this.revision));
-      });
+    if (this.revision < revision && !(await this.waitFor(revision, false))) throw tooLargeResourceVersion(revision, this.revision);
+    return this.revision;
+  }
+
+  /**
+   * The wait of a consistent list. A cache that is ahead of etcd passes at once, which is why lists are stale after a restore.
+   * @param revision etcd's current one @returns false where the cache has failed or stays behind
+   */
+  async catchesUp(revision: number): Promise<boolean> {
+    return this.failure === "" && (this.revision >= revision || this.waitFor(revision, true));
+  }
+
+  /** The newest revision that the cache has seen. */
+  get seen(): number {
+    return this.revision;
+  }
+
+  private waitFor(revision: number, canFallBack: boolean): Promise<boolean> {
+    return new Promise((resolve) => {
+      const waiter: Waiter = { revision, canFallBack, done: (reached) => (timer.cancel(), this.waiters.delete(waiter), resolve(reached)) };
+      const timer = this.clock.after(FRESH_MS, () => waiter.done(false));
       this.waiters.add(waiter);
       this.ask();
     });
-    return this.revision;
   }
 
   private ask(): void {
     this.asking?.cancel();
-    if (this.waiters.size === 0) return;
-    this.store.askProgress();
+    if (this.waiters.size === 0 || this.closed) return;
+    if (this.watcher !== undefined) this.store.askProgress();
     this.asking = this.clock.after(ASK_MS, () => this.ask());
   }
 
@@ -152,12 +164,9 @@ export class WatchCache {
         return;
       } catch (error) {
         if (!(error instanceof ApiError)) throw error;
-        if (this.begin > 0) {
-          // compacted, not there yet, or nobody to ask: from now on, as any other list
-          this.begin = 0;
-          continue;
-        }
+        if (this.closed) return;
         this.failure = error.message;
+        this.wake();
         if (this.failures === 0)
           this.log(`cacher (${this.store.type.plural}): unexpected ListAndWatch error: failed to list: ${error.message}; reinitializing...`);
         const pause = RELIST_MS[Math.min(this.failures++, RELIST_MS.length - 1)]!;
@@ -168,7 +177,7 @@ export class WatchCache {
 
   private async relist(): Promise<void> {
     const found = new Map<string, KubeObject>();
-    let page = await this.store.list("", LIST_PAGE, this.begin);
+    let page = await this.store.list("", LIST_PAGE, 0);
     const { revision } = page;
     for (;;) {
       for (const object of page.items) found.set(this.store.keyOf(object.metadata.namespace ?? "", object.metadata.name ?? ""), object);
@@ -176,7 +185,6 @@ export class WatchCache {
       page = await this.store.list("", LIST_PAGE, revision, { revision, start: `${page.last}\0` });
     }
     if (this.closed) return;
-    this.begin = 0;
     this.failures = 0;
     this.failure = "";
     this.objects.clear();
@@ -185,6 +193,7 @@ export class WatchCache {
     this.revision = revision;
     this.floor = revision;
     this.ready = true;
+    this.onReady();
     this.wake();
     this.watcher = this.store.watch("", "", revision, {
       events: (events) => this.apply(events),
@@ -215,7 +224,10 @@ export class WatchCache {
   }
 
   private wake(): void {
-    for (const waiter of [...this.waiters]) if (this.revision >= waiter.revision) waiter.done();
+    for (const waiter of [...this.waiters]) {
+      if (waiter.canFallBack && this.failure !== "") waiter.done(false);
+      else if (this.revision >= waiter.revision) waiter.done(true);
+    }
   }
 
   /** All watches end, so that clients list anew; the objects stay, for reads that do not mind. */
@@ -225,9 +237,9 @@ export class WatchCache {
     this.failure = error.message;
     this.log(`cacher (${this.store.type.plural}): unexpected ListAndWatch error: ${error.message}; reinitializing...`);
     this.drop(error);
+    this.wake();
     this.failures++;
-    this.filled = this.fill();
-    this.filled.catch(() => undefined);
+    void this.fill();
   }
 
   private drop(error: ApiError): void {

@@ -104,7 +104,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     audit: new Audit(settings.audit.policy, audit.write),
     meters,
     metrics: () =>
-      meters.text(new Map(trace.caches().map(({ group, resource, objects }) => [group === "" ? resource : `${resource}.${group}`, objects])), startedAt),
+      meters.text(new Map(api.cacheFacts().map(({ group, resource, objects }) => [group === "" ? resource : `${resource}.${group}`, objects])), startedAt),
     health: healthChecks(settings, store, state, (text) => log(text, "W")),
     components: components(
       settings,

@@ -31,19 +31,14 @@ export function journey(followed: readonly FollowedRequest[]): Stop[] {
 
   if (written.length === 0) {
     const asked = request.operations.at(-1);
+    if (asked !== undefined) {
+      const bad = asked.outcome !== "done";
+      const words = bad ? kubernetesText.outcome(asked) : t.read(asked.revision);
+      stops.push({ name: "etcd", state: bad ? "failed" : "reached", after: after(asked.at + asked.ms), words });
+    }
     if (request.source === "cache")
-      return [...stops, { name: "caches", state: "reached", after: after(request.at + request.ms), words: t.fromCache(request.resourceVersion) }];
-    if (asked === undefined) return stops;
-    const bad = asked.outcome !== "done";
-    return [
-      ...stops,
-      {
-        name: "etcd",
-        state: bad ? "failed" : "reached",
-        after: after(asked.at + asked.ms),
-        words: bad ? kubernetesText.outcome(asked) : t.read(asked.revision),
-      },
-    ];
+      stops.push({ name: "caches", state: "reached", after: after(request.at + request.ms), words: t.fromCache(request.resourceVersion) });
+    return stops;
   }
 
   // a cache may hear of it before the API server has its answer: what counts is when it was committed, where members told

@@ -64,7 +64,7 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
     for (const [words, at] of gathered(made.told)) add(at, "caches", "told", words, `revision ${made.revision}`);
   }
   if (request.moreOperations > 0) add(begin + request.ms, "server", "etcd", t.moreOperations(request.moreOperations), "");
-  if (request.operations.length === 0 && request.source === "cache") add(begin, "server", "caches", t.source.cache, "");
+  if (request.source === "cache") add(request.operations.length === 0 ? begin : begin + request.ms, "server", "caches", t.source.cache, "");
   const facts = [
     t.answered(request),
     ...(request.items >= 0 ? [t.items(request.items)] : []),

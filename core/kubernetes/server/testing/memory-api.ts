@@ -1,6 +1,6 @@
 /** The API on a store in memory, with ids and chance that are the same each time. */
 import type { Clock } from "../../../ground/platform/clock.ts";
-import { Api } from "../api.ts";
+import { Api, type ApiOptions } from "../api.ts";
 import { ClusterIps } from "../cluster-ips.ts";
 import { noEncryption } from "../encryption-config.ts";
 import type { Kinds } from "../kinds.ts";
@@ -10,7 +10,7 @@ import { plainKinds } from "./plain-kinds.ts";
 
 export const TESTER: WriteContext = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined };
 
-export function memoryApi(clock: Clock, kinds: Kinds = plainKinds): Api {
+export function memoryApi(clock: Clock, kinds: Kinds = plainKinds, options: Partial<ApiOptions> = {}): Api {
   let uid = 0;
   const store = new MemoryStore();
   return new Api({
@@ -25,5 +25,6 @@ export function memoryApi(clock: Clock, kinds: Kinds = plainKinds): Api {
     draw: () => 0.5,
     newUid: () => `uid-${++uid}`,
     log: () => undefined,
+    ...options,
   });
 }

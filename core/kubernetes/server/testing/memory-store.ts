@@ -4,6 +4,8 @@ import { type KeyEvent, type KeyValue, type KeyValueStore, type KeyWatchListener
 interface Watching {
   readonly prefix: string;
   readonly listener: KeyWatchListener;
+  /** it hears of nothing before this revision */
+  next: number;
 }
 
 export class MemoryStore implements KeyValueStore {
@@ -42,7 +44,7 @@ export class MemoryStore implements KeyValueStore {
   }
 
   watch(prefix: string, fromRevision: number, listener: KeyWatchListener): { cancel(): void } {
-    const watching = { prefix, listener };
+    const watching = { prefix, listener, next: fromRevision };
     queueMicrotask(() => {
       if (fromRevision < this.compacted) {
         listener.failed(new StoreError("compacted", "etcdserver: mvcc: required revision has been compacted"));
@@ -60,11 +62,23 @@ export class MemoryStore implements KeyValueStore {
       this.questionsLost--;
       return;
     }
-    for (const { listener } of this.watchers) listener.progress(this.revision);
+    for (const watching of this.watchers) {
+      watching.next = Math.max(watching.next, this.revision + 1);
+      watching.listener.progress(this.revision);
+    }
   }
 
   compact(revision: number): void {
     this.compacted = revision;
+  }
+
+  /** Goes back to a snapshot of that revision; watches resume where they were. @param bump --bump-revision, with --mark-compacted */
+  restore(revision: number, bump = 0): void {
+    this.history.splice(this.history.findLastIndex((event) => event.revision <= revision) + 1);
+    this.revision = revision + bump;
+    if (bump === 0) return;
+    this.compact(this.revision);
+    this.breakWatches(new StoreError("compacted", "etcdserver: mvcc: required revision has been compacted"));
   }
 
   /** Ends all watches, as a member that goes away does. */
@@ -94,7 +108,11 @@ export class MemoryStore implements KeyValueStore {
         revision: ++this.revision,
       };
       this.history.push(event);
-      for (const { prefix, listener } of [...this.watchers]) if (key.startsWith(prefix)) listener.events([event]);
+      for (const watching of [...this.watchers]) {
+        if (!key.startsWith(watching.prefix) || event.revision < watching.next) continue;
+        watching.next = event.revision + 1;
+        watching.listener.events([event]);
+      }
       return { done: true, revision: this.revision };
     });
   }
