@@ -60,7 +60,7 @@ function faultRows(report: Report): readonly (readonly [string, string, string, 
 }
 const FAULT_HEAD = ["Fault", "Came", "Found after", "Mended after"] as const;
 
-const MARKS: Readonly<Record<TimelineLine["kind"], string>> = { command: "$", check: "✓", danger: "!", hint: "?", outage: "×", lab: "·", drill: "–" };
+const MARKS: Readonly<Record<TimelineLine["kind"], string>> = { command: "$", check: "*", danger: "!", hint: "?", outage: "×", lab: "·", drill: "–" };
 
 function lostNames(names: readonly string[], lost: number): string {
   if (names.length === 0) return "";

@@ -4,19 +4,19 @@
 import type { Program } from "../../programs/program.ts";
 import { createLab, type Lab, type SpawnMember } from "../../lab/index.ts";
 import type { SetupStep } from "../../lab/contract/drills.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../ground/platform/clock.ts";
 import { runScript } from "../../hosts/shell/script-runner.ts";
 import type { ShellTerminal } from "../../hosts/shell/terminal.ts";
 import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
 import { ChaosDay } from "../chaos/day.ts";
 import { planChaos } from "../chaos/plan.ts";
 import type { AccessControl } from "../checks/access-control.ts";
-import { evaluate } from "../checks/evaluate.ts";
 import { ledgerKeys } from "../checks/looks.ts";
 import { type Drill, hasKubernetesApi, type Solution } from "../format/drill.ts";
 import type { DrillLibrary } from "../format/library.ts";
 import { ApiProbe } from "./api-probe.ts";
 import { type Availability, downtime, type Outage } from "./availability.ts";
+import { CheckMonitor } from "./check-monitor.ts";
 import { DANGER_WORDS } from "./dangers.ts";
 import { drillProgram } from "./drill-program.ts";
 import { clientOf } from "./host-client.ts";
@@ -63,10 +63,6 @@ export type Phase = "set-up" | "open" | "over";
 
 const LEADER_MS = 180_000;
 const SETUP_MS = 600_000;
-const LOOK_MS = 1000;
-const GLANCE_MS = 150;
-/** slow checks are looked at every so many rounds */
-const SLOW_ROUNDS = 3;
 /** How long the end waits for what is still on its way to green. */
 const SETTLE_MS = 15_000;
 const TIMELINE_MAX = 400;
@@ -87,14 +83,10 @@ export class DrillRun {
   private phase: Phase = "set-up";
   private handover = { at: 0, cluster: "" };
   private atHandover: readonly CheckOutcome[] = [];
-  private readonly outcomes = new Map<string, CheckOutcome>();
+  private readonly monitor: CheckMonitor;
   private readonly commands: CommandLine[] = [];
   private readonly hintsTaken: { at: number; text: string }[] = [];
   private readonly notes: TimelineLine[] = [];
-  private timer: Timer | undefined;
-  private glancing: Timer | undefined;
-  private round = 0;
-  private looking: Promise<void> = Promise.resolve();
   private ending: Promise<Report> | undefined;
   private readonly listeners = new Set<() => void>();
 
@@ -158,6 +150,15 @@ export class DrillRun {
       dangers: () => this.watchman.dangers,
       chaos: () => this.day?.state,
     });
+    this.monitor = new CheckMonitor({
+      checks: drill.checks,
+      eyes: this.eyes,
+      clock: options.clock,
+      onOutcome: ({ name, passed, reason }, changed) => {
+        if (changed) this.note(options.clock.now(), "check", "", `${passed ? "passes" : "fails again"}: ${name} (${reason})`);
+        for (const listener of this.listeners) listener();
+      },
+    });
     this.watchman = new Watchman({
       lab,
       eyes: this.eyes,
@@ -178,9 +179,7 @@ export class DrillRun {
   }
   /** as they were looked at last */
   get checks(): readonly CheckOutcome[] {
-    return this.drill.checks.map(
-      (check) => this.outcomes.get(check.id) ?? { id: check.id, name: check.name, passed: false, reason: "not looked at yet", greenAt: undefined },
-    );
+    return this.monitor.outcomes;
   }
   /** what the two numbers of a recovery are now, without asking the store */
   get figures(): { acknowledged: number; longestMs: number; totalMs: number; commands: number; dangers: number } {
@@ -206,10 +205,8 @@ export class DrillRun {
   }
 
   /** Looks at every check now. */
-  async check(): Promise<readonly CheckOutcome[]> {
-    this.looking = this.looking.then(() => this.lookAt(this.drill.checks.map((check) => check.id)));
-    await this.looking;
-    return this.checks;
+  check(): Promise<readonly CheckOutcome[]> {
+    return this.monitor.checkAll();
   }
 
   get isExam(): boolean {
@@ -242,8 +239,7 @@ export class DrillRun {
 
   async close(): Promise<void> {
     this.phase = "over";
-    this.timer?.cancel();
-    this.glancing?.cancel();
+    this.monitor.close();
     this.watchman.stop();
     await this.day?.stop();
     await this.writer?.stop();
@@ -355,16 +351,16 @@ export class DrillRun {
   }
 
   private async handOver(): Promise<void> {
-    await this.recordAccessControl(false);
-    await this.watchman.start();
+    await Promise.all([this.recordAccessControl(false), this.watchman.start()]);
     this.handover = { at: this.options.clock.now(), cluster: this.watchman.main };
+    this.atHandover = await this.check();
+    // checks of a broken cluster wait for their timeouts, which is not the learner's time
+    this.handover.at = this.options.clock.now();
     this.phase = "open";
     this.note(this.handover.at, "drill", "", "the drill begins");
     this.apiProbe?.start(this.lab.hosts.slice(0, this.drill.members));
-    this.atHandover = await this.check();
     this.beginChaos();
-    this.schedule();
-    this.glance();
+    this.monitor.start(this.handover.at);
   }
 
   private beginChaos(): void {
@@ -380,39 +376,6 @@ export class DrillRun {
       onNote: (at, host, text) => this.note(at, "drill", host, text),
     });
     this.day.start();
-  }
-
-  private schedule(): void {
-    if (this.phase !== "open") return;
-    this.timer = this.options.clock.after(LOOK_MS, () => {
-      this.round++;
-      const ids = this.drill.checks.filter((check) => check.kind.slow !== true || this.round % SLOW_ROUNDS === 0).map((check) => check.id);
-      this.looking = this.looking.then(() => this.lookAt(ids));
-      void this.looking.then(() => this.schedule());
-    });
-  }
-
-  /** What has to have been so once may be over before slower checks have been looked at: a learner is one for a second. */
-  private glance(): void {
-    const open = this.drill.checks.filter((check) => check.once && check.kind.slow !== true && this.outcomes.get(check.id)?.passed !== true);
-    if (this.phase !== "open" || open.length === 0) return;
-    this.glancing = this.options.clock.after(GLANCE_MS, () => void this.lookAt(open.map((check) => check.id)).then(() => this.glance()));
-  }
-
-  private async lookAt(ids: readonly string[]): Promise<void> {
-    for (const check of this.drill.checks) {
-      const isDone = (): boolean => check.once && this.outcomes.get(check.id)?.passed === true;
-      if (!ids.includes(check.id) || this.phase === "over" || isDone()) continue;
-      const { passed, reason } = await evaluate(check, this.eyes);
-      // seen by a glance meanwhile
-      if (isDone()) continue;
-      const before = this.outcomes.get(check.id);
-      const now = this.options.clock.now();
-      this.outcomes.set(check.id, { id: check.id, name: check.name, passed, reason, greenAt: before?.greenAt ?? (passed ? now : undefined) });
-      if (before !== undefined && before.passed !== passed)
-        this.note(now, "check", "", passed ? `green: ${check.name} (${reason})` : `open again: ${check.name} (${reason})`);
-    }
-    for (const listener of this.listeners) listener();
   }
 
   private saw(host: string, line: string, status: number, tookMs: number): void {
@@ -432,8 +395,7 @@ export class DrillRun {
   }
 
   private async end(solution: string): Promise<Report> {
-    this.timer?.cancel();
-    this.glancing?.cancel();
+    this.monitor.pause();
     await this.day?.stop();
     await this.watchman.lookWell();
     const deadline = this.options.clock.monotonic() + SETTLE_MS;
@@ -449,8 +411,7 @@ export class DrillRun {
     await this.apiProbe?.finish();
     checks = await this.check();
     this.phase = "over";
-    this.timer?.cancel();
-    this.glancing?.cancel();
+    this.monitor.close();
     this.watchman.stop();
     const endedAt = this.options.clock.now();
     this.note(endedAt, "drill", "", "the drill ends");

@@ -19,27 +19,33 @@ export async function observeAccessControl(hosts: readonly Host[], clients: Kube
     ...apiserverProcesses(host).flatMap(({ command }) => apiserverExposures(host.name, command)),
     ...(host.member.runs ? etcdExposures(host.name, host.member.settings ?? new Map<string, string>()) : []),
   ]);
-  let rbac: AccessControl | undefined;
-  let failure = "no API server is running";
-  for (const host of hosts) {
-    const server = apiserverUrl(host);
-    if (server === undefined) continue;
-    try {
-      const client = clients.of(host, server);
-      const review = await client.call("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", { body: UNKNOWN_USER_REVIEW });
-      if (at(review, "status.allowed") === true)
-        exposures.push({
-          id: "always-allow",
-          text: `the API server on ${host.name} authorizes every request (an unknown user may delete nodes); check its --authorization-mode`,
-        });
-      rbac ??= rbacExposures(await items(client, "clusterroles", "roles"), await items(client, "clusterrolebindings", "rolebindings"));
-    } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
-      failure = error.code === 401 ? `the API server on ${host.name} rejects client certificates from the cluster CA` : error.message;
-    }
+  const answers = await Promise.all(hosts.map((host) => ask(host, clients)));
+  const observed = answers.filter((answer) => typeof answer === "object");
+  if (observed[0] === undefined)
+    throw new Error(`access control cannot be checked: ${answers.find((answer) => answer !== undefined) ?? "no API server is running"}`);
+  // all API servers of a cluster report the same bindings
+  const unique = new Map([...exposures, ...observed.flatMap((one) => one.exposures)].map((exposure) => [`${exposure.id} ${exposure.text}`, exposure]));
+  return { exposures: [...unique.values()], bindings: observed[0].bindings };
+}
+
+/** @returns undefined if no API server listens on the host, and the reason if it does not answer */
+async function ask(host: Host, clients: KubernetesClients): Promise<AccessControl | string | undefined> {
+  const server = apiserverUrl(host);
+  if (server === undefined) return undefined;
+  try {
+    const client = clients.of(host, server);
+    // without etcd this fails in two seconds, where a list would wait for its timeout
+    await client.call("GET", "/readyz/etcd");
+    const review = await client.call("POST", "/apis/authorization.k8s.io/v1/subjectaccessreviews", { body: UNKNOWN_USER_REVIEW });
+    const rbac = rbacExposures(await items(client, "clusterroles", "roles"), await items(client, "clusterrolebindings", "rolebindings"));
+    if (at(review, "status.allowed") !== true) return rbac;
+    const text = `the API server on ${host.name} authorizes every request (an unknown user may delete nodes): check its --authorization-mode`;
+    return { ...rbac, exposures: [{ id: "always-allow", text }, ...rbac.exposures] };
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    if (error.code === 401) return `the API server on ${host.name} rejects client certificates from the cluster CA`;
+    return `the API server on ${host.name} is not serving (${error.message.trim()})`;
   }
-  if (rbac === undefined) throw new Error(`access control cannot be checked: ${failure}`);
-  return { exposures: [...exposures, ...rbac.exposures], bindings: rbac.bindings };
 }
 
 async function items(client: KubeClient, ...resources: readonly string[]): Promise<unknown[]> {

@@ -1,0 +1,87 @@
+/** Evaluates the checks of a drill while the learner works. Each has its own schedule, so one that waits for a timeout delays no other. */
+import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import { type CheckSpec, evaluate } from "../checks/evaluate.ts";
+import type { Eyes } from "../checks/eyes.ts";
+import type { CheckOutcome } from "./score.ts";
+
+const INTERVAL_MS = 1000;
+const SLOW_INTERVAL_MS = 3000;
+/** A state that must have held once can be brief: a member may be a learner for a second. */
+const ONCE_INTERVAL_MS = 150;
+
+export interface CheckMonitorOptions {
+  readonly checks: readonly CheckSpec[];
+  readonly eyes: Eyes;
+  readonly clock: Clock;
+  /** @param changed it passed before and fails now, or the other way round */
+  readonly onOutcome: (outcome: CheckOutcome, changed: boolean) => void;
+}
+
+export class CheckMonitor {
+  private readonly latest = new Map<string, CheckOutcome>();
+  /** by check: its evaluations run one after the other */
+  private readonly pending = new Map<string, Promise<void>>();
+  private readonly timers = new Map<string, Timer>();
+  private state: "idle" | "running" | "closed" = "idle";
+
+  constructor(private readonly options: CheckMonitorOptions) {}
+
+  /** as they were last evaluated */
+  get outcomes(): readonly CheckOutcome[] {
+    return this.options.checks.map(({ id, name }) => this.latest.get(id) ?? { id, name, passed: false, reason: "not checked yet", greenAt: undefined });
+  }
+
+  /** Evaluates every check now. */
+  async checkAll(): Promise<readonly CheckOutcome[]> {
+    await Promise.all(this.options.checks.map((check) => this.refresh(check)));
+    return this.outcomes;
+  }
+
+  /** @param at when the learner begins: what passes already has passed since then */
+  start(at: number): void {
+    this.state = "running";
+    for (const [id, outcome] of this.latest) if (outcome.passed) this.latest.set(id, { ...outcome, greenAt: at });
+    for (const check of this.options.checks) this.schedule(check);
+  }
+
+  /** From now on only `checkAll` evaluates. */
+  pause(): void {
+    if (this.state === "running") this.state = "idle";
+    for (const timer of this.timers.values()) timer.cancel();
+  }
+
+  /** From now on no outcome changes. */
+  close(): void {
+    this.pause();
+    this.state = "closed";
+  }
+
+  private isFinal(check: CheckSpec): boolean {
+    return this.state === "closed" || (check.once && this.latest.get(check.id)?.passed === true);
+  }
+
+  private schedule(check: CheckSpec): void {
+    if (this.state !== "running" || this.isFinal(check)) return;
+    const [usual, once] = check.kind.slow === true ? [SLOW_INTERVAL_MS, INTERVAL_MS] : [INTERVAL_MS, ONCE_INTERVAL_MS];
+    this.timers.set(
+      check.id,
+      this.options.clock.after(check.once ? once : usual, () => void this.refresh(check).then(() => this.schedule(check))),
+    );
+  }
+
+  private refresh(check: CheckSpec): Promise<void> {
+    const done = (this.pending.get(check.id) ?? Promise.resolve()).then(() => this.evaluate(check));
+    this.pending.set(check.id, done);
+    return done;
+  }
+
+  private async evaluate(check: CheckSpec): Promise<void> {
+    if (this.isFinal(check)) return;
+    const { passed, reason } = await evaluate(check, this.options.eyes);
+    if (this.isFinal(check)) return;
+    const before = this.latest.get(check.id);
+    const outcome = { id: check.id, name: check.name, passed, reason, greenAt: before?.greenAt ?? (passed ? this.options.clock.now() : undefined) };
+    this.latest.set(check.id, outcome);
+    this.options.onOutcome(outcome, before !== undefined && before.passed !== passed);
+  }
+}
