@@ -53,14 +53,20 @@ function sectionOf(json: string | undefined): Partial<Record<string, string>> {
 
 /**
  * Dials as `access` says; undefined where that is plaintext.
+ * @param now the host's time of day
  * @throws TlsError where the files are not such that one could
  */
-export function dialerOf(access: ClientAccess, tree: HostTree, protocols: readonly string[]): TlsDialer | undefined {
+export function dialerOf(access: ClientAccess, tree: HostTree, protocols: readonly string[], now?: () => number): TlsDialer | undefined {
   if (access.tls === undefined) return undefined;
   const { ca, cert, key } = access.tls;
   const real = (path: string): string => (path === "" ? "" : tree.real(path));
   // without an authority to ask, as with --auto-tls, the lab believes its own host
-  return new TlsDialer({ ...noTls, certFile: real(cert), keyFile: real(key), trustedCaFile: real(ca), insecureSkipVerify: ca === "" }, protocols);
+  return new TlsDialer(
+    { ...noTls, certFile: real(cert), keyFile: real(key), trustedCaFile: real(ca), insecureSkipVerify: ca === "" },
+    protocols,
+    undefined,
+    now,
+  );
 }
 
 /** etcdctl's flags for this access, but for the endpoint. */

@@ -6,11 +6,13 @@ import type { MethodInfo } from "../ground/proto/wire.ts";
 import { TlsError } from "../ground/tls/tls-info.ts";
 import { type ClientAccess, dialerOf } from "./host-access.ts";
 import type { HostTree } from "./files/host-tree.ts";
+import type { HostClock } from "./host-clock.ts";
 
 export interface ReachedHost {
   readonly access: ClientAccess;
   readonly addressBook: AddressBook;
   readonly files: HostTree;
+  readonly clock: Pick<HostClock, "now">;
   /** one that told that it is a learner answers next to nothing (etcd's v3rpc/interceptor.go) */
   readonly member: { readonly isLearner: boolean };
 }
@@ -68,7 +70,7 @@ export class HostChannel implements MemberChannel {
     if (this.open?.name === name) return this.open.channel;
     this.close();
     try {
-      const tls = dialerOf(access, files, ["h2"]);
+      const tls = dialerOf(access, files, ["h2"], this.host.clock.now);
       const channel = connect(access.url, { ...this.options, addressBook: this.host.addressBook, leavesOnGoaway: true, ...(tls === undefined ? {} : { tls }) });
       channel.onIdle = () => this.onIdle?.();
       this.open = { name, channel };

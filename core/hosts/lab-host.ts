@@ -47,6 +47,7 @@ import { CutLinks } from "./cut-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
 import { HostParts } from "./control-plane/host-parts.ts";
 import type { PartName } from "../lab/contract/parts.ts";
+import { HostClock } from "./host-clock.ts";
 
 /** For each program of a host that is shut down: etcd serves its watches for up to 7 s. */
 export const SHUTDOWN_GRACE_MS = 10_000;
@@ -94,6 +95,8 @@ export class LabHostMachine implements ShellHost {
   readonly address: string;
   readonly addressBook: HostAddressBook;
   readonly cuts: CutLinks;
+  readonly clock: HostClock;
+  private readonly spawnMember: SpawnMember;
   readonly files: HostTree;
   readonly journal: Journal;
   readonly services: ServiceManager;
@@ -122,6 +125,8 @@ export class LabHostMachine implements ShellHost {
     const root = join(folder, "hosts", own.host);
     mkdirSync(root, { recursive: true });
     this.bootedAt = clock.now();
+    this.clock = new HostClock(clock);
+    this.spawnMember = this.clock.spawner(options.spawnMember);
     this.files = new HostTree(root, (names) => this.proc.refresh(names));
     this.proc = procFolderOf(this.files.root, () => this);
     const book = hostAddressBook(options.addresses);
@@ -137,7 +142,12 @@ export class LabHostMachine implements ShellHost {
     this.member = new HostMember({ ...options, files: this.files, lastLine: () => this.memberLog.last("etcd.service")?.text ?? "" });
     this.scripts = new HostScripts({ host: this, tree: this.files, clock, world: options.world });
     this.apiservers = new HostApiservers(clock, () => options.onChange());
-    this.starter = new ProgramStarter(this, { ...options, scripts: this.scripts, startEtcd: (...start) => this.startEtcd(...start) });
+    this.starter = new ProgramStarter(this, {
+      ...options,
+      spawnMember: this.spawnMember,
+      scripts: this.scripts,
+      startEtcd: (...start) => this.startEtcd(...start),
+    });
     this.services = new ServiceManager({
       tree: this.files,
       journal: this.journal,
@@ -174,7 +184,7 @@ export class LabHostMachine implements ShellHost {
   /** Answers linearizable reads: it has a leader, and lets the lab in. */
   async isHealthy(timeoutMs: number): Promise<boolean> {
     try {
-      return await healthy(this.way.url, this.addressBook, timeoutMs, dialerOf(this.way, this.files, []));
+      return await healthy(this.way.url, this.addressBook, timeoutMs, dialerOf(this.way, this.files, [], this.clock.now));
     } catch (error) {
       // its certificates are gone or no such: nobody gets in
       if (error instanceof TlsError) return false;
@@ -393,6 +403,7 @@ export class LabHostMachine implements ShellHost {
       tree: this.files,
       addressBook: this.addressBook,
       clock: this.options.clock,
+      hostTime: this.clock.now,
       startProgram: (...start) => this.starter.inContainer(...start),
       onLine: (container, text, pid) => {
         if (this.member.neighbour(pid) !== undefined) return;
@@ -456,7 +467,7 @@ export class LabHostMachine implements ShellHost {
       isHealthy: (timeoutMs) => this.isHealthy(timeoutMs),
       configCopy: join(options.folder, "run", `${this.name}.etcd${isMember ? "" : `.${ports[0] ?? 0}`}.conf.yml`),
       clock: options.clock,
-      spawnMember: options.spawnMember,
+      spawnMember: this.spawnMember,
       onWord: (word) => {
         if (this.member.heard(service)) options.onWord(word);
       },

@@ -20,9 +20,11 @@ import type { SpawnMember } from "./member/member-process.ts";
 import type { HostFiles, ShellHost } from "./shell/world.ts";
 import type { HostScripts } from "./units/host-scripts.ts";
 import type { RunningService, StartedAs } from "./units/service-runner.ts";
+import type { HostClock } from "./host-clock.ts";
 
 interface StartingHost extends Pick<Required<ShellHost>, "hostname" | "addressBook" | "signal" | "notifyReady"> {
   readonly files: HostTree;
+  readonly clock: HostClock;
   readonly apiservers: HostApiservers;
   readonly kubeadm: KubeadmHost | undefined;
 }
@@ -135,7 +137,17 @@ export class ProgramStarter {
     }
     const { hostname: host, addressBook: book } = this.host;
     const version = environment[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
-    const part = { name: name as ElectedName, args: command.slice(1), version, host, tree, cwd, book, clock: this.options.clock };
+    const part = {
+      name: name as ElectedName,
+      args: command.slice(1),
+      version,
+      host,
+      tree,
+      cwd,
+      book,
+      clock: this.options.clock,
+      hostTime: this.host.clock.now,
+    };
     return this.options.scripts.run(
       command,
       [ELECTED_PORTS[part.name]],

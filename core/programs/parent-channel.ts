@@ -1,5 +1,6 @@
 /** The way out to the lab that started this program as a process of its own. */
-import type { SignalWord } from "../ground/probe/channel.ts";
+import type { ClockWord, SignalWord } from "../ground/probe/channel.ts";
+import { setProcessSkew } from "../ground/platform/node/process-time.ts";
 
 export interface ParentChannel<Word> {
   send(word: Word): void;
@@ -12,6 +13,7 @@ export interface ParentChannel<Word> {
 const BUSY_WORDS = 8;
 
 const isSignal = (word: unknown): word is SignalWord => (word as Partial<SignalWord> | null)?.type === "signal";
+const isClock = (word: unknown): word is ClockWord => (word as Partial<ClockWord> | null)?.type === "clock";
 
 /** undefined: nobody started it as a lab does. @param onGone called when the parent is no more: what a lab started does not outlive it */
 export function parentChannel<Word>(onGone: () => void): ParentChannel<Word> | undefined {
@@ -27,6 +29,11 @@ export function parentChannel<Word>(onGone: () => void): ParentChannel<Word> | u
       });
     },
     busy: () => waiting > BUSY_WORDS,
-    listen: (onWord) => void process.on("message", (word) => (isSignal(word) ? process.emit(word.signal, word.signal) : onWord?.(word))),
+    listen: (onWord) =>
+      void process.on("message", (word) => {
+        if (isSignal(word)) process.emit(word.signal, word.signal);
+        else if (isClock(word)) setProcessSkew(word.skewMs);
+        else onWord?.(word);
+      }),
   };
 }

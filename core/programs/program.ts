@@ -22,6 +22,8 @@ export interface ProgramIo {
   /** An open file by the number under which a shell handed it over (`flock 9`). Absent where there is no such shell. */
   descriptor?(number: number): OpenDescriptor | undefined;
   readonly addressBook: HostAddressBook;
+  /** How many ms the clock of a lab's host is ahead of the true time (see `hostTime`). Absent outside a lab. */
+  clockSkewMs?(): number;
   /** rights that new files do not get; absent: 022 */
   readonly umask?: number;
   /** Aborted on Ctrl-C or SIGTERM, with reason "SIGINT" or "SIGTERM". */

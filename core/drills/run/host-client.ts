@@ -12,6 +12,7 @@ export function clientOf(host: ReachedHost): Client {
     },
     addressBook: host.addressBook,
     files: host.files,
+    clock: host.clock,
     // a drill asks learners, too: it knows what they answer
     member: { isLearner: false },
   };

@@ -26,6 +26,12 @@ export interface SignalWord {
   readonly signal: "SIGINT" | "SIGTERM";
 }
 
+/** From the lab to any of its programs: the clock of its host is now so many ms ahead of the true time. */
+export interface ClockWord {
+  readonly type: "clock";
+  readonly skewMs: number;
+}
+
 /** From the member to the lab. */
 export type MemberWord = ProbeBatch | { readonly type: "hello"; readonly pid: number; readonly id: string; readonly clusterId: string };
 

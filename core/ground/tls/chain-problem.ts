@@ -1,38 +1,68 @@
-/** Whether the other side's certificate comes from an authority that we trust, and if not, why, in Go's words. */
+/**
+ * Whether the peer's certificate comes from a trusted CA, and if not, why, in Go's words. OpenSSL checks dates by the machine's clock, and a
+ * lab's host may have another time, so dates are checked here.
+ */
 import { X509Certificate } from "node:crypto";
-import type { TLSSocket } from "node:tls";
+import type { DetailedPeerCertificate, TLSSocket } from "node:tls";
 import { verdictText } from "./tls-words.ts";
 
 /** Extended key usages. */
 export const PURPOSE = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2" } as const;
 
-const SELF_SIGNED = "DEPTH_ZERO_SELF_SIGNED_CERT";
+export const SELF_SIGNED = "DEPTH_ZERO_SELF_SIGNED_CERT";
+/**
+ * Results of OpenSSL after which the chain is verified here. Node reports only the last error, so one about dates hides all others. And a
+ * certificate with its CA's own subject, as Kubernetes' page on cfssl makes them, is self-signed to OpenSSL, while Go tries the signature.
+ */
+const INCONCLUSIVE: ReadonlySet<string> = new Set(["CERT_HAS_EXPIRED", "CERT_NOT_YET_VALID", SELF_SIGNED]);
+/** Node compares names only after the chain was verified. */
+const VERIFIED: ReadonlySet<string> = new Set(["", "ERR_TLS_CERT_ALTNAME_INVALID"]);
+const UNKNOWN_ISSUER = "UNABLE_TO_VERIFY_LEAF_SIGNATURE";
 
-/** @param authorities PEM texts of one certificate each */
-export function chainProblem(
-  socket: TLSSocket,
-  certificate: X509Certificate,
-  authorities: readonly string[],
-  purpose: string,
-  now = new Date(),
-): string | undefined {
-  if (socket.authorized) return undefined;
-  const code = String(socket.authorizationError);
-  const signer = code === SELF_SIGNED ? certificatesIn(authorities.join("\n")).find((authority) => isSignedBy(certificate, authority)) : undefined;
-  return signer === undefined ? verdictText(code, certificate, now) : namesakeProblem(certificate, signer, purpose, now);
+/** What is known of a peer's certificate, whatever the time. */
+export interface PeerChain {
+  /** from the peer's certificate to the trusted CA; only the peer's where there is a `code`; empty where it presented none */
+  readonly path: readonly X509Certificate[];
+  /** why it is not trusted, as node names it; "": it is, while its dates allow */
+  readonly code: string;
 }
 
-/** The authority of the other side, where OpenSSL has taken its certificate for self-signed and Go would trust it. */
-export function namesakeAuthority(socket: TLSSocket, authorities: readonly X509Certificate[], purpose: string): X509Certificate | undefined {
-  const certificate = String(socket.authorizationError) === SELF_SIGNED ? peerCertificate(socket) : undefined;
-  if (certificate === undefined) return undefined;
-  return authorities.find((authority) => isSignedBy(certificate, authority) && namesakeProblem(certificate, authority, purpose, new Date()) === undefined);
+export interface ChainProblem {
+  readonly code: string;
+  /** Go's words */
+  readonly text: string;
 }
 
-/** Not by node's `getPeerX509Certificate`, after which a client has it no more. */
-export function peerCertificate(socket: TLSSocket): X509Certificate | undefined {
-  const raw = socket.getPeerCertificate().raw as Buffer | undefined;
-  return raw === undefined ? undefined : new X509Certificate(raw);
+/** Call it before node's `getPeerX509Certificate`, after which a client's socket has no certificate. @param authorities PEM */
+export function peerChain(socket: TLSSocket, authorities: string | Buffer | undefined, purpose: string): PeerChain {
+  const presented = presentedChain(socket);
+  const code = socket.authorized ? "" : String(socket.authorizationError);
+  const leaf = presented.slice(0, 1);
+  if (leaf.length === 0) return { path: [], code: UNKNOWN_ISSUER };
+  if (VERIFIED.has(code)) return { path: presented, code: "" };
+  if (!INCONCLUSIVE.has(code)) return { path: leaf, code };
+  const path = pathToAuthority(presented, certificatesIn(authorities));
+  if (path === undefined) return { path: leaf, code: code === SELF_SIGNED ? code : UNKNOWN_ISSUER };
+  return path.every((one) => allows(one, purpose)) ? { path, code: "" } : { path: leaf, code: "INVALID_PURPOSE" };
+}
+
+/** @param now ms since 1970, by the clock of the verifying host @returns undefined where the peer is trusted */
+export function chainProblem({ path, code }: PeerChain, now: number): ChainProblem | undefined {
+  const problem = (why: string, certificate: X509Certificate): ChainProblem => ({ code: why, text: verdictText(why, certificate, new Date(now)) });
+  for (const one of path) {
+    if (now > Date.parse(one.validTo)) return problem("CERT_HAS_EXPIRED", one);
+    if (now < Date.parse(one.validFrom)) return problem("CERT_NOT_YET_VALID", one);
+  }
+  if (code === "") return undefined;
+  return path[0] === undefined ? { code, text: "x509: certificate signed by unknown authority" } : problem(code, path[0]);
+}
+
+/** The peer's certificate, then its issuers as far as the peer or the trusted CAs have them. */
+export function presentedChain(socket: TLSSocket): X509Certificate[] {
+  const chain: DetailedPeerCertificate[] = [];
+  let next: DetailedPeerCertificate | undefined = socket.getPeerCertificate(true);
+  for (; next?.raw !== undefined && !chain.includes(next); next = next.issuerCertificate) chain.push(next);
+  return chain.map(({ raw }) => new X509Certificate(raw));
 }
 
 /** What is no certificate is passed over, as in a pool of Go's. */
@@ -46,20 +76,23 @@ export function certificatesIn(pem: string | Buffer | undefined): X509Certificat
   });
 }
 
+function pathToAuthority(presented: readonly X509Certificate[], authorities: readonly X509Certificate[]): X509Certificate[] | undefined {
+  for (const [at, one] of presented.entries()) {
+    if (at > 0 && !isSignedBy(presented[at - 1]!, one)) return undefined;
+    const path = presented.slice(0, at + 1);
+    if (authorities.some((authority) => authority.raw.equals(one.raw))) return path;
+    const signer = authorities.find((authority) => isSignedBy(one, authority));
+    if (signer !== undefined) return [...path, signer];
+  }
+  return undefined;
+}
+
 function isSignedBy(certificate: X509Certificate, authority: X509Certificate): boolean {
   return authority.ca && certificate.issuer === authority.subject && certificate.verify(authority.publicKey);
 }
 
-/**
- * A certificate that bears its authority's own subject, as Kubernetes' page on cfssl makes them, passes for self-signed with OpenSSL, which looks no
- * further; Go tries the signature. What OpenSSL did not look at is looked at here.
- */
-function namesakeProblem(certificate: X509Certificate, authority: X509Certificate, purpose: string, now: Date): string | undefined {
-  for (const one of [certificate, authority]) {
-    if (now > new Date(one.validTo)) return verdictText("CERT_HAS_EXPIRED", one, now);
-    if (now < new Date(one.validFrom)) return verdictText("CERT_NOT_YET_VALID", one, now);
-  }
+function allows(certificate: X509Certificate, purpose: string): boolean {
   // undefined, whatever its type says, where the certificate names no usage: then it is good for any
   const usages = certificate.keyUsage as readonly string[] | undefined;
-  return usages === undefined || usages.includes(purpose) ? undefined : verdictText("INVALID_PURPOSE", certificate, now);
+  return usages === undefined || usages.includes(purpose);
 }

@@ -11,7 +11,7 @@ const UNKNOWN_AUTHORITY = new Set([
 
 /** @param address host and port as they were written */
 export function dialWords(
-  error: NodeJS.ErrnoException & { readonly reason?: string; readonly cert?: { readonly subjectaltname?: string; readonly valid_to?: string } },
+  error: NodeJS.ErrnoException & { readonly reason?: string; readonly cert?: { readonly subjectaltname?: string } },
   address: string,
 ): string {
   const { code = "" } = error;
@@ -25,10 +25,6 @@ export function dialWords(
   if (code === "REQUEST_TIMEOUT") return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
   if (code === "ECONNRESET") return error.message.includes("socket hang up") ? "EOF" : `read tcp ${address}: read: connection reset by peer`;
   if (UNKNOWN_AUTHORITY.has(code)) return `${x509}certificate signed by unknown authority`;
-  if (code === "CERT_HAS_EXPIRED" || code === "CERT_NOT_YET_VALID") {
-    const now = new Date().toISOString().replace(/\.\d+Z$/, "Z");
-    return `${x509}certificate has expired or is not yet valid: current time ${now} is ${code === "CERT_HAS_EXPIRED" ? "after" : "before"} the time that it is valid for`;
-  }
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") {
     const names = (error.cert?.subjectaltname ?? "")
       .split(", ")

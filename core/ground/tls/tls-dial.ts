@@ -4,9 +4,10 @@ import { connect, createSecureContext, type SecureContext, type TLSSocket } from
 import { ALERT, TrafficSecrets } from "./alert.ts";
 import { systemAuthorities, withOwnAuthorities } from "./authorities.ts";
 import { hostnameProblem, namesOf } from "./certificate-names.ts";
-import { PURPOSE, chainProblem } from "./chain-problem.ts";
+import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
 import { type KeyPair, type TlsInfo, TlsError, contextOptions, isEmpty, readAuthorities, readPair, readTlsFile } from "./tls-info.ts";
 import { tlsErrorText } from "./tls-words.ts";
+import { processTime } from "../platform/node/process-time.ts";
 
 /** The handshake failed; the message is Go's. */
 class HandshakeError extends Error {
@@ -24,12 +25,14 @@ export class TlsDialer {
   /**
    * @param protocols for ALPN; none: nothing is said
    * @param read how to get at a file that `info` names
+   * @param now the time of day on the dialing host
    * @throws TlsError where the files are not such that one could ever dial with them
    */
   constructor(
     readonly info: TlsInfo,
     private readonly protocols: readonly string[],
     private readonly read: (name: string) => Buffer = readTlsFile,
+    private readonly now: () => number = processTime,
   ) {
     if (!isEmpty(info)) {
       if (info.certFile === "" || info.keyFile === "")
@@ -112,8 +115,7 @@ export class TlsDialer {
 
   private problem(socket: TLSSocket, name: string): string | undefined {
     if (this.info.insecureSkipVerify || this.info.selfCert) return undefined;
-    const certificate = socket.getPeerX509Certificate();
-    if (certificate === undefined) return "x509: certificate signed by unknown authority";
-    return chainProblem(socket, certificate, this.authorities ?? [], PURPOSE.server) ?? hostnameProblem(namesOf(certificate), name);
+    const chain = peerChain(socket, (this.authorities ?? systemAuthorities()).join("\n"), PURPOSE.server);
+    return chainProblem(chain, this.now())?.text ?? hostnameProblem(namesOf(chain.path[0]!), name);
   }
 }

@@ -10,11 +10,12 @@ import type { HostAddressBook } from "../platform/address-book.ts";
 import { ALERT, TrafficSecrets, plainAlert } from "./alert.ts";
 import { withOwnAuthorities } from "./authorities.ts";
 import { type CertificateNames, hostnameProblem, namesOf } from "./certificate-names.ts";
-import { PURPOSE, chainProblem } from "./chain-problem.ts";
+import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
 import { hostProblem } from "./peer-host-names.ts";
 import { revokedSerials } from "./revocation-list.ts";
 import { type KeyPair, TlsError, type TlsInfo, asksClients, contextOptions, isEmpty, readAuthorities, readPair, readTlsFile } from "./tls-info.ts";
 import { tlsErrorText } from "./tls-words.ts";
+import { processTime } from "../platform/node/process-time.ts";
 
 /** A connection that did not come through. */
 export interface Rejection {
@@ -186,7 +187,8 @@ export class TlsGate {
     const ignore = (): void => undefined;
     // errors belong to the new owner from the moment it has the socket
     socket.on("error", ignore);
-    const certificate = asksClients(info) ? socket.getPeerX509Certificate() : undefined;
+    const chain = asksClients(info) ? peerChain(socket, this.authorities?.join("\n"), PURPOSE.client) : undefined;
+    const certificate = chain?.path[0];
     const names = certificate === undefined ? undefined : namesOf(certificate);
     const reject = (error: string, alert?: number): void => {
       this.options.rejected({ remote, serverName: nameOf(socket), names, error });
@@ -195,11 +197,11 @@ export class TlsGate {
       else socket.destroy();
     };
     if (asksClients(info)) {
-      if (certificate === undefined || names === undefined) {
+      if (chain === undefined || names === undefined) {
         reject("tls: client didn't provide a certificate", socket.getProtocol() === "TLSv1.3" ? ALERT.certificateRequired : ALERT.badCertificate);
         return;
       }
-      const verdict = chainProblem(socket, certificate, this.authorities ?? [], PURPOSE.client);
+      const verdict = chainProblem(chain, processTime())?.text;
       if (verdict !== undefined) {
         const alert = verdict.includes("unknown authority") ? ALERT.unknownCa : verdict.includes("expired") ? ALERT.certificateExpired : ALERT.badCertificate;
         reject(`tls: failed to verify certificate: ${verdict}`, alert);

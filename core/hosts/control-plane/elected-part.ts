@@ -37,6 +37,8 @@ export interface ElectedOptions {
   readonly cwd: string;
   readonly book: HostAddressBook;
   readonly clock: Clock;
+  /** the host's time of day, for certificates and tokens */
+  readonly hostTime: () => number;
   readonly pid: number;
   readonly write: (line: string) => void;
 }
@@ -97,7 +99,7 @@ export class ElectedPart implements RunningService {
     if (kubeconfig === undefined)
       throw new StartProblem("invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable");
     for (const other of ["authentication-kubeconfig", "authorization-kubeconfig"]) readAccess(flags.get(other) ?? kubeconfig, read);
-    this.client = new KubeClient(readAccess(kubeconfig, read), book, userAgentOf(name, version));
+    this.client = new KubeClient(readAccess(kubeconfig, read), book, userAgentOf(name, version), this.options.hostTime);
     const settings = name === "kube-scheduler" ? undefined : this.managerOptions(flags);
     const door = new OuterDoor(this.client, flags.get("use-service-account-credentials") === "true");
     const work = (): void => {
@@ -162,6 +164,7 @@ export class ElectedPart implements RunningService {
     const podRange = flags.get("allocate-node-cidrs") === "true" ? flags.get("cluster-cidr") : undefined;
     return {
       rootCa: file("root-ca-file"),
+      hostTime: this.options.hostTime,
       ...(cert !== "" && {
         signing: { authority: parsed("cluster-signing-key-file", () => Authority.of(cert, key)), durationMs: ms("cluster-signing-duration", "8760h") },
       }),

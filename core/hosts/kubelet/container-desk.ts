@@ -17,7 +17,7 @@ import type { Manifests } from "./manifests.ts";
 import { VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
 
 /** What of its host a container shares: its network and its processes' table, as far as they are its own. */
-export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt" | "hostname"> {
+export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt" | "hostname" | "clock"> {
   readonly name: string;
   readonly address: string;
   readonly addressBook: HostAddressBook;
@@ -196,6 +196,7 @@ export class LabContainerDesk implements ContainerDesk {
       },
       files: container.tree,
       addressBook: host.addressBook,
+      clock: host.clock,
       services: noServices,
       journal: { add: () => undefined, read: () => Promise.resolve([]), follow: () => () => undefined },
       versionOf: (program) => environment[VERSION_VARIABLE] ?? host.versionOf(program),

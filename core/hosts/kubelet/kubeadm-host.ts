@@ -26,6 +26,8 @@ export interface KubeadmHostOptions {
   readonly tree: HostTree;
   readonly addressBook: HostAddressBook;
   readonly clock: Clock;
+  /** the host's time of day, for certificates */
+  readonly hostTime: () => number;
   readonly startProgram: StartInContainer;
   readonly onLine: RuntimeOptions["onLine"];
   /** containers are others than they were */
@@ -67,6 +69,7 @@ export class KubeadmHost {
       tree,
       book: addressBook,
       clock,
+      hostTime: this.options.hostTime,
       runtime: this.runtime,
       watch: watchFolder,
       probe: probeFrom(addressBook),

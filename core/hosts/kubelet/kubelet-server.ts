@@ -10,7 +10,7 @@ import { dirname } from "node:path";
 import { unescape } from "node:querystring";
 import type { Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
-import { PURPOSE, certificatesIn, namesakeAuthority } from "../../ground/tls/chain-problem.ts";
+import { PURPOSE, chainProblem, peerChain } from "../../ground/tls/chain-problem.ts";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { ContainerDesk, ContainerLogLine } from "../shell/containers.ts";
@@ -30,6 +30,8 @@ export interface KubeletServerOptions {
   readonly tree: FileTree;
   readonly book: HostAddressBook;
   readonly clock: Clock;
+  /** the host's time of day, for certificates */
+  readonly hostTime: () => number;
   readonly runtime: ContainerRuntime;
   readonly log: Klog;
   readonly containers: ContainerDesk;
@@ -42,11 +44,11 @@ const DAYS = 365;
 const STREAMS = ["exec", "attach", "portForward"];
 
 /** Made once, where there is none. */
-function ownCertificate({ tree, node, address, clock }: KubeletServerOptions): { readonly cert: string; readonly key: string } {
+function ownCertificate({ tree, node, address, hostTime }: KubeletServerOptions): { readonly cert: string; readonly key: string } {
   const [certFile, keyFile] = [tree.real(`${PKI}.crt`), tree.real(`${PKI}.key`)];
   if (!existsSync(certFile) || !existsSync(keyFile)) {
-    const now = new Date(clock.now());
-    const name = `${node}@${Math.floor(clock.now() / 1000)}`;
+    const now = new Date(hostTime());
+    const name = `${node}@${Math.floor(now.getTime() / 1000)}`;
     const authority = Authority.make(name.replace("@", "-ca@"), now, DAYS);
     const own = newPrivateKey();
     mkdirSync(dirname(certFile), { recursive: true });
@@ -110,8 +112,7 @@ export class KubeletServer {
   }
 
   private trusts(request: IncomingMessage): boolean {
-    const socket = request.socket as TLSSocket;
-    return socket.authorized || namesakeAuthority(socket, certificatesIn(this.authorities), PURPOSE.client) !== undefined;
+    return chainProblem(peerChain(request.socket as TLSSocket, this.authorities, PURPOSE.client), this.options.hostTime()) === undefined;
   }
 
   /** The newest one first. @param name undefined: any of the pod */

@@ -42,6 +42,8 @@ export interface KubeletOptions {
   readonly tree: FileTree;
   readonly book: HostAddressBook;
   readonly clock: Clock;
+  /** the host's time of day, for certificates */
+  readonly hostTime: () => number;
   readonly runtime: ContainerRuntime;
   readonly watch: WatchFolder;
   readonly probe: ProbeCall;
@@ -114,7 +116,7 @@ export class Kubelet implements RunningService {
 
   private connect(access: Access): KubeClient {
     this.client?.close();
-    return (this.client = new KubeClient(access, this.options.book, userAgentOf("kubelet", this.options.version)));
+    return (this.client = new KubeClient(access, this.options.book, userAgentOf("kubelet", this.options.version), this.options.hostTime));
   }
 
   private async bootstrap(token: Access, node: string, settings: KubeletSettings): Promise<void> {

@@ -64,6 +64,8 @@ export interface ShellHost {
   readonly clientUrl: string;
   readonly files: HostFiles;
   readonly addressBook: HostAddressBook;
+  /** absent: the true time */
+  readonly clock?: { readonly skewMs: number } | undefined;
   readonly services: ServiceDesk;
   readonly journal: JournalDesk;
   /** The release of etcd that `etcd`, `etcdctl` or `etcdutl` is here, by name or path: what its file says, else what the lab has. */

@@ -31,11 +31,12 @@ export class KubeClient {
   private readonly agents = new Map<"own" | "plain", Agent>();
   private closed = false;
 
-  /** @param userAgent such as kubelet/v1.32.4 */
+  /** @param userAgent such as kubelet/v1.32.4 @param now the time of day on the client's host */
   constructor(
     readonly access: Access,
     private readonly book: AddressBook,
     readonly userAgent: string,
+    private readonly now?: () => number,
   ) {}
 
   close(): void {
@@ -139,7 +140,8 @@ export class KubeClient {
   private agent(kind: "own" | "plain"): Agent {
     const { ca, cert, key } = this.access;
     const agent =
-      this.agents.get(kind) ?? new HttpsAgent(ca, { keepAlive: true, secureContext: createSecureContext({ ca, ...(kind === "own" && { cert, key }) }) });
+      this.agents.get(kind) ??
+      new HttpsAgent(ca, { keepAlive: true, secureContext: createSecureContext({ ca, ...(kind === "own" && { cert, key }) }) }, this.now);
     this.agents.set(kind, agent);
     return agent;
   }

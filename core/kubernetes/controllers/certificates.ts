@@ -46,7 +46,7 @@ export async function approveRequests(cluster: Cluster): Promise<void> {
   }
 }
 
-export async function signRequests(cluster: Cluster, { authority, durationMs }: Signing): Promise<void> {
+export async function signRequests(cluster: Cluster, { authority, durationMs }: Signing, now: number): Promise<void> {
   for (const request of cluster.all(PLURAL)) {
     const use = SIGNERS[textAt(request, "spec.signerName")];
     const has = (type: string): boolean => conditionOf(request, type) !== undefined;
@@ -59,7 +59,6 @@ export async function signRequests(cluster: Cluster, { authority, durationMs }: 
         : usages.includes(`${use} auth`)
           ? ""
           : `missing required usage for ${use} certificate: ${use} auth`;
-    const now = cluster.clock.now();
     const span = Math.min(durationMs, numberAt(request, "spec.expirationSeconds", Infinity) * 1000);
     await cluster.change(GROUP, PLURAL, request, "status", NAME, (found) => {
       if (message !== "") return withStatusCondition(found, { type: "Failed", status: "True", reason: "SignerValidationFailure", message }, cluster.now());

@@ -26,6 +26,8 @@ import { fillAccountSecrets } from "./account-secrets.ts";
 export interface ManagerOptions {
   /** what pods verify the API server by; "": not known */
   readonly rootCa: string;
+  /** the host's time of day, for certificates and tokens; absent: the cluster's clock */
+  readonly hostTime?: () => number;
   /** absent: no certificate request is approved or signed */
   readonly signing?: Signing;
   /** --service-account-private-key-file; absent: no Secret is given a token */
@@ -46,18 +48,18 @@ const AGAIN_MS = 1000;
 
 /** @param leads nothing is done while it says no */
 export function manage(cluster: Cluster, options: ManagerOptions, leads: () => boolean = () => true): void {
-  const { rootCa, signing, podRange, accountKey, isOn } = options;
+  const { rootCa, signing, podRange, accountKey, isOn, hostTime = () => cluster.clock.now() } = options;
   const [claims, leftOut, served] = [new Map<string, string>(), new Map<string, number>(), new Set<string>()];
   const nodes = new NodeLifecycle(cluster, options.nodeGraceMs);
   const signer = new ClusterInfoSigner(cluster);
   let garbage = { at: -Infinity, deletions: 0 };
   /** Some say how many ms may pass until they look again. */
   const controllers: Readonly<Record<string, (cluster: Cluster) => Promise<unknown> | undefined>> = {
-    bootstrapsigner: () => signer.sync(),
-    tokencleaner: cleanTokens,
+    bootstrapsigner: () => signer.sync(hostTime()),
+    tokencleaner: () => cleanTokens(cluster, hostTime()),
     "serviceaccount-token": () => accountKey && fillAccountSecrets(cluster, accountKey, rootCa),
     csrapproving: () => signing && approveRequests(cluster),
-    csrsigning: () => signing && signRequests(cluster, signing),
+    csrsigning: () => signing && signRequests(cluster, signing, hostTime()),
     nodeipam: () => (podRange === undefined ? undefined : giveRanges(cluster, podRange)),
     horizontalpodautoscaling: syncAutoscalers,
     deployment: syncDeployments,

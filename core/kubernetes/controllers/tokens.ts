@@ -14,8 +14,8 @@ const tokensOf = (cluster: Cluster): KubeObject[] =>
   cluster.all("secrets").filter(({ metadata, type }) => metadata.namespace === "kube-system" && type === TOKEN_TYPE);
 const isOver = (token: KubeObject, now: number): boolean => Date.parse(secretText(token, "expiration")) <= now;
 
-export async function cleanTokens(cluster: Cluster): Promise<void> {
-  for (const token of tokensOf(cluster)) if (isOver(token, cluster.clock.now())) await cluster.remove("", "secrets", token, "token-cleaner");
+export async function cleanTokens(cluster: Cluster, hostTime: number): Promise<void> {
+  for (const token of tokensOf(cluster)) if (isOver(token, hostTime)) await cluster.remove("", "secrets", token, "token-cleaner");
 }
 
 export class ClusterInfoSigner {
@@ -24,10 +24,10 @@ export class ClusterInfoSigner {
   constructor(private readonly cluster: Cluster) {}
 
   /** @returns ms until it has to look again */
-  async sync(): Promise<number> {
+  async sync(hostTime: number): Promise<number> {
     const { cluster } = this;
     const pairs = tokensOf(cluster)
-      .filter((token) => secretText(token, "usage-bootstrap-signing") === "true" && !isOver(token, cluster.clock.now()))
+      .filter((token) => secretText(token, "usage-bootstrap-signing") === "true" && !isOver(token, hostTime))
       .map((token) => [secretText(token, "token-id"), secretText(token, "token-secret")] as const);
     const now = cluster.clock.monotonic();
     if (pairs.join() === this.signed.tokens && (pairs.length === 0 || now - this.signed.at < LOOK_MS)) return LOOK_MS;

@@ -2,10 +2,9 @@
  * Who sent a request (apiserver pkg/authentication, in kube-apiserver's order): a front proxy that names him in headers, a client
  * certificate, a bearer token of the token file, of a service account or of a joining node; otherwise nobody in particular.
  */
-import type { X509Certificate } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
-import type { DetailedPeerCertificate, TLSSocket } from "node:tls";
-import { PURPOSE, namesakeAuthority } from "../../ground/tls/chain-problem.ts";
+import type { TLSSocket } from "node:tls";
+import { PURPOSE, chainProblem, type PeerChain, peerChain } from "../../ground/tls/chain-problem.ts";
 import { internalError, unauthorized } from "./api-error.ts";
 import { ANONYMOUS, type Authorize, certificateUser, type User } from "./identity.ts";
 import { textAt } from "./kube-object.ts";
@@ -26,8 +25,8 @@ export interface AuthenticationOptions {
   /** SHA-256 of the authorities of --client-ca-file; empty: certificates are not looked at */
   readonly authorities: ReadonlySet<string>;
   readonly frontProxy: FrontProxy | undefined;
-  /** the authorities of both themselves */
-  readonly certificates: readonly X509Certificate[];
+  /** the authorities of both themselves, as PEM */
+  readonly certificates: string;
   /** --token-auth-file */
   readonly tokens: ReadonlyMap<string, User>;
   readonly accounts: ServiceAccountTokens | undefined;
@@ -49,7 +48,7 @@ interface Presented {
 
 export class Authentication {
   /** a connection's certificate does not change */
-  private readonly presented = new WeakMap<TLSSocket, Presented | undefined>();
+  private readonly presented = new WeakMap<TLSSocket, { readonly chain: PeerChain; readonly subject: Presented["subject"] }>();
 
   constructor(private readonly options: AuthenticationOptions) {}
 
@@ -108,21 +107,16 @@ export class Authentication {
 
   private certificate(socket: TLSSocket): Presented | undefined {
     if (socket.encrypted !== true) return undefined;
-    if (this.presented.has(socket)) return this.presented.get(socket);
-    const leaf = socket.getPeerCertificate(true) as DetailedPeerCertificate | undefined;
-    let found: Presented | undefined;
-    if (leaf?.raw !== undefined) {
-      let last = leaf;
-      while (last.issuerCertificate !== undefined && last.issuerCertificate !== last && last.issuerCertificate.fingerprint256 !== last.fingerprint256)
-        last = last.issuerCertificate;
-      found = {
-        subject: leaf.subject as unknown as Presented["subject"],
-        fingerprint: leaf.fingerprint256,
-        authority: socket.authorized ? last.fingerprint256 : (namesakeAuthority(socket, this.options.certificates, PURPOSE.client)?.fingerprint256 ?? ""),
-      };
-    }
-    this.presented.set(socket, found);
-    return found;
+    const known = this.presented.get(socket) ?? {
+      chain: peerChain(socket, this.options.certificates, PURPOSE.client),
+      subject: socket.getPeerCertificate()?.subject as unknown as Presented["subject"],
+    };
+    this.presented.set(socket, known);
+    const { chain, subject } = known;
+    if (chain.path[0] === undefined) return undefined;
+    // for each request, as in Kubernetes: a certificate may expire while its connection is open
+    const problem = chainProblem(chain, this.options.now());
+    return { subject, fingerprint: chain.path[0].fingerprint256, authority: problem === undefined ? chain.path.at(-1)!.fingerprint256 : "" };
   }
 }
 

@@ -262,7 +262,9 @@ export class LabFaults implements FaultDesk {
     const deaf = new Set(this.parts.hosts.filter((host) => !host.member.hears).map((host) => host.name));
     for (const host of this.parts.hosts) {
       host.cuts.set(this.parts.hosts.flatMap(({ name, address }) => (this.board.isCut(host.name, name) ? [address] : [])));
-      host.member.send({ type: "faults", faults: this.board.membersFaults(host.name, ids, deaf) });
+      const faults = this.board.membersFaults(host.name, ids, deaf);
+      host.clock.setSkew(faults.clockSkewMs);
+      host.member.send({ type: "faults", faults });
       host.member.send({ type: "watch", level: this.parts.feed.watched ? "on" : "off" });
     }
   }

@@ -26,6 +26,7 @@ export async function runProgram(program: Program, argv: readonly string[], host
     stderr: output("stderr"),
     path: (name) => host.files.real(name, "/root"),
     addressBook: host.addressBook,
+    clockSkewMs: () => host.clock?.skewMs ?? 0,
     signal,
   });
   return { code, ...said };

@@ -16,7 +16,8 @@ function profileFor({ ca }: Request, log: Log): Profile {
   return { ...USUAL, usages: ["cert sign", "crl sign"], expiry: expiry || "43800h", ca_constraint };
 }
 
-export async function newAuthority(request: Request, log: Log): Promise<Made> {
+export async function newAuthority(request: Request, call: Call): Promise<Made> {
+  const { log } = call;
   const profile = { ...profileFor(request, log), backdate: request.ca?.backdate ?? "", crl_url: request.crl_url };
   millisecondsOf(profile.backdate);
   const problem = lacksSubject(request) ? numbered(5300, "missing subject information") : undefined;
@@ -24,13 +25,14 @@ export async function newAuthority(request: Request, log: Log): Promise<Made> {
     log("ERROR", `failed to process request: ${error.message}`);
     throw error;
   });
-  return { cert: issue(csr, { key: privateKey }, policyOf(profile), log, request.hosts.length === 0 ? {} : { hosts: request.hosts }), csr, key };
+  return { cert: issue(csr, { key: privateKey }, policyOf(profile), call, request.hosts.length === 0 ? {} : { hosts: request.hosts }), csr, key };
 }
 
-function withKey(request: Request, key: KeyObject, log: Log): Required<Omit<Made, "key">> {
+function withKey(request: Request, key: KeyObject, call: Call): Required<Omit<Made, "key">> {
+  const { log } = call;
   const profile = profileFor(request, log);
   const csr = signingRequestFor(request, key, log);
-  return { cert: issue(csr, { key }, policyOf(profile), log), csr };
+  return { cert: issue(csr, { key }, policyOf(profile), call), csr };
 }
 
 /** These two say twice what went wrong. */
@@ -44,18 +46,20 @@ function logged(log: Log, what: string, step: () => Made): Made {
   }
 }
 
-export function authorityWithKey({ io, flags, log }: Call, request: Request): Made {
-  return logged(log, "CSR and CA key", () => withKey(request, keyOf(readCredential(io, flags.value("ca-key"))), log));
+export function authorityWithKey(call: Call, request: Request): Made {
+  const { io, flags, log } = call;
+  return logged(log, "CSR and CA key", () => withKey(request, keyOf(readCredential(io, flags.value("ca-key"))), call));
 }
 
 /** The same name and key, and as long a life from now on: all that it has signed stays good. */
-export function renewedAuthority({ io, flags, log }: Call): Made {
+export function renewedAuthority(call: Call): Made {
+  const { io, flags, log } = call;
   return logged(log, "CA cert and key", () => {
     const certificate = certificateOf(readCredential(io, flags.value("ca")));
     const key = keyOf(readCredential(io, flags.value("ca-key")));
     const request = requestFor(certificate);
     if (request.ca === undefined) throw new CfsslError("input certificate is not a CA cert");
     if (!certificate.publicKey.equals(createPublicKey(key))) throw numbered(2300, "Private key does not match public key");
-    return { cert: withKey(request, key, log).cert };
+    return { cert: withKey(request, key, call).cert };
   });
 }

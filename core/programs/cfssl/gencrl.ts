@@ -10,6 +10,7 @@ import { authorityKeyOf, certificateOf } from "./credentials.ts";
 import { CfsslError } from "./errors.ts";
 import { signerBySize } from "./keys.ts";
 import { subjectOf } from "./names.ts";
+import { hostTime } from "../host-time.ts";
 
 const WEEK_S = 604_800;
 const VERSION_2 = derInteger(Buffer.from([1]));
@@ -29,7 +30,7 @@ function secondsOf(text: string): number {
 
 export async function gencrl({ io, flags: { args } }: Call): Promise<void> {
   const [serials, certificate, keyText] = [await readInput(io, args[0]), await readInput(io, args[1]), await readInput(io, args[2])];
-  const now = new Date();
+  const now = new Date(hostTime(io));
   const next = new Date(now.getTime() + 1000 * secondsOf(args[3]?.trim() ?? "0"));
   const { subject, extensions } = partsOf(certificateOf(certificate));
   const key = authorityKeyOf(io, keyText);

@@ -10,6 +10,7 @@ import { subjectOf } from "./names.ts";
 import { USUAL, millisecondsOf, profileOf } from "./policy.ts";
 import { type Request, givenRequest, keyFor, requestFor, requestOf, signingRequestFor, withHostname } from "./request.ts";
 import { BACKDATE_MS, issueAsCalled, missingAuthority } from "./sign.ts";
+import { hostTime } from "../host-time.ts";
 
 const NO_HOSTS = `This certificate lacks a "hosts" field. This makes it unsuitable for
 websites. For more information see the Baseline Requirements for the Issuance and Management
@@ -42,7 +43,7 @@ export async function gencert(call: Call): Promise<void> {
   if (flags.has("initca")) {
     if (flags.value("ca-key") !== "") return print(call, authorityWithKey(call, named));
     log("INFO", "generating a new CA key and certificate from CSR");
-    return print(call, await newAuthority(named, log));
+    return print(call, await newAuthority(named, call));
   }
   const request = withHostname(ofNoAuthority(named), call);
   const missing = missingAuthority(call);
@@ -55,7 +56,7 @@ export async function gencert(call: Call): Promise<void> {
 
 export async function genkey(call: Call): Promise<void> {
   const request = await givenRequest(call);
-  print(call, await (call.flags.has("initca") ? newAuthority(request, call.log) : keyFor(ofNoAuthority(request), call.log)));
+  print(call, await (call.flags.has("initca") ? newAuthority(request, call) : keyFor(ofNoAuthority(request), call.log)));
 }
 
 export async function gencsr(call: Call): Promise<void> {
@@ -84,8 +85,8 @@ export async function selfsign(call: Call): Promise<void> {
     subject: subjectOf(readName(subject)),
     hosts: [],
     publicKey,
-    notBefore: new Date(Date.now() - BACKDATE_MS),
-    notAfter: new Date(Date.now() + (millisecondsOf(profile.expiry) || millisecondsOf(THREE_MONTHS))),
+    notBefore: new Date(hostTime(io) - BACKDATE_MS),
+    notAfter: new Date(hostTime(io) + (millisecondsOf(profile.expiry) || millisecondsOf(THREE_MONTHS))),
     isAuthority: profile.ca_constraint.is_ca,
     pathLength: undefined,
     profile: { ...profile, crl_url: "", ocsp_url: "" },

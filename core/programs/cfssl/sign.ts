@@ -6,13 +6,14 @@ import { type NamePart, readName } from "../../ground/tls/distinguished-name.ts"
 import { EXTENSION, type Extension } from "../../ground/tls/extensions.ts";
 import type { ReadRequest } from "../../ground/tls/signed.ts";
 import { unmarshal } from "../go/unmarshal.ts";
-import { type Call, type Log, print, readFile, readInput, tooManyArguments } from "./call.ts";
+import { type Call, print, readFile, readInput, tooManyArguments } from "./call.ts";
 import { certificateFrom, constraintsIn, policiesExtension } from "./certificate.ts";
 import { type Signer, readAuthority, signingRequestOf } from "./credentials.ts";
 import { numbered } from "./errors.ts";
 import { HOST, hostsIn, hostsOf, isKnown, subjectOf } from "./names.ts";
 import { type Policy, type Profile, USUAL, millisecondsOf, policyOf, profileOf } from "./policy.ts";
 import { SUBJECT, partsNamed, pathLengthOf } from "./request.ts";
+import { hostTime } from "../host-time.ts";
 
 const MINUTE_MS = 60_000;
 export const BACKDATE_MS = 5 * MINUTE_MS;
@@ -65,7 +66,7 @@ function subjectFor(request: ReadRequest, wished: readonly NamePart[] | undefine
 }
 
 /** @param csr PEM. @returns PEM. @throws CfsslError */
-export function issue(csr: string, signer: Signer, policy: Policy, log: Log, wishes: Wishes = {}): string {
+export function issue(csr: string, signer: Signer, policy: Policy, { io, log }: Pick<Call, "io" | "log">, wishes: Wishes = {}): string {
   const request = signingRequestOf(csr);
   if (!request.holds) throw numbered(9300, FORGED[request.publicKey.asymmetricKeyType ?? ""] ?? "x509: cannot verify signature: algorithm unimplemented");
   const profile = wholeProfile(policy, wishes);
@@ -76,7 +77,7 @@ export function issue(csr: string, signer: Signer, policy: Policy, log: Log, wis
   }
   const { is_ca: isAuthority, max_path_len, max_path_len_zero } = profile.ca_constraint;
   const hosts = wishes.hosts === undefined ? hostsIn(request.extensions) : hostsOf(wishes.hosts);
-  const notBefore = profile.not_before ?? new Date(Math.round(Date.now() / MINUTE_MS) * MINUTE_MS - (millisecondsOf(profile.backdate) || BACKDATE_MS));
+  const notBefore = profile.not_before ?? new Date(Math.round(hostTime(io) / MINUTE_MS) * MINUTE_MS - (millisecondsOf(profile.backdate) || BACKDATE_MS));
   const serial = randomBytes(20);
   serial[0]! &= 0x7f;
   const draft = {
@@ -103,11 +104,17 @@ export function issue(csr: string, signer: Signer, policy: Policy, log: Log, wis
 
 /** By the authority, the policy and the wishes that the flags name. */
 export function issueAsCalled({ io, flags, policy, log }: Call, csr: string, wishes: Wishes): string {
-  return issue(csr, readAuthority(io, flags.value("ca"), flags.value("ca-key")), policy ?? policyOf(USUAL), log, {
-    profile: flags.value("profile"),
-    ...(flags.value("hostname") !== "" && { hosts: flags.value("hostname").split(",") }),
-    ...wishes,
-  });
+  return issue(
+    csr,
+    readAuthority(io, flags.value("ca"), flags.value("ca-key")),
+    policy ?? policyOf(USUAL),
+    { io, log },
+    {
+      profile: flags.value("profile"),
+      ...(flags.value("hostname") !== "" && { hosts: flags.value("hostname").split(",") }),
+      ...wishes,
+    },
+  );
 }
 
 /** A policy may name a server that signs, so with one this is not asked. @returns what is missing, for a line of the log; the exit code stays 0 */

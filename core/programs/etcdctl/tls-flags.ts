@@ -3,6 +3,7 @@ import { readTlsFile, TlsError, type TlsInfo, noTls } from "../../ground/tls/tls
 import { TlsDialer } from "../../ground/tls/tls-dial.ts";
 import { Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
+import { hostTime } from "../host-time.ts";
 
 interface TlsFlags {
   string(name: string): string;
@@ -13,7 +14,7 @@ interface TlsFlags {
  * @returns undefined where nothing asks for TLS: then only an https endpoint has it
  * @throws ExitError 128 with Go's words
  */
-export function tlsDialer(flags: TlsFlags, io: Pick<ProgramIo, "path">): TlsDialer | undefined {
+export function tlsDialer(flags: TlsFlags, io: Pick<ProgramIo, "path" | "clockSkewMs">): TlsDialer | undefined {
   const serverName = flags.bool("insecure-discovery") ? "" : flags.string("discovery-srv");
   const info: TlsInfo = {
     ...noTls,
@@ -26,7 +27,12 @@ export function tlsDialer(flags: TlsFlags, io: Pick<ProgramIo, "path">): TlsDial
   const asked = [info.certFile, info.keyFile, info.trustedCaFile, serverName].some((value) => value !== "");
   if (!asked && flags.bool("insecure-transport") && !info.insecureSkipVerify) return undefined;
   try {
-    return new TlsDialer(info, ["h2"], (name) => readMapped(name, io));
+    return new TlsDialer(
+      info,
+      ["h2"],
+      (name) => readMapped(name, io),
+      () => hostTime(io),
+    );
   } catch (error) {
     if (error instanceof TlsError) throw new ExitError(Exit.BadArgs, error.message, { cause: error });
     throw error;

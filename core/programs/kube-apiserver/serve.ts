@@ -2,7 +2,6 @@
 import { randomUUID } from "node:crypto";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
-import { certificatesIn } from "../../ground/tls/chain-problem.ts";
 import { NODE_RULES } from "../../kubernetes/controllers/bootstrap-policy.ts";
 import { Controllers } from "../../kubernetes/controllers/index.ts";
 import { Api } from "../../kubernetes/server/api.ts";
@@ -35,6 +34,7 @@ import { followServingFiles } from "./serving-files.ts";
 import { fingerprints, type Settings } from "./settings.ts";
 import { webhookCaller } from "./admission.ts";
 import { reachEtcd } from "./reach-etcd.ts";
+import { processTime } from "../../ground/platform/node/process-time.ts";
 
 /** How long the last words to etcd, and requests that are being answered, may hold up the end. */
 const FAREWELL_MS = 3000;
@@ -75,16 +75,16 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     post: webhookCaller(io.addressBook),
   });
   const find = finder(api);
-  const accounts = settings.accounts === undefined ? undefined : new ServiceAccountTokens(settings.accounts, clock, randomUUID, find);
+  const accounts = settings.accounts === undefined ? undefined : new ServiceAccountTokens(settings.accounts, { now: processTime }, randomUUID, find);
   const authentication = new Authentication({
     authorities: fingerprints(settings.clientCa),
-    certificates: [settings.clientCa, settings.frontProxyCa].flatMap(certificatesIn),
+    certificates: [settings.clientCa, settings.frontProxyCa].join("\n"),
     frontProxy: settings.frontProxy,
     tokens: settings.tokens,
     accounts,
     bootstrap: settings.bootstrapTokens ? find : undefined,
     anonymous: settings.anonymous,
-    now: () => clock.now(),
+    now: processTime,
   });
   const roles: RoleSource = {
     list: async (plural, namespace) =>

@@ -6,6 +6,7 @@ import { ETCD_RELEASES, VERSION_VARIABLE } from "../../ground/platform/etcd-vers
 import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../ground/platform/kubernetes-versions.ts";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../program.ts";
+import { hostTime } from "../host-time.ts";
 
 /** Ends kubeadm, in its own words. */
 export class KubeadmError extends Error {
@@ -34,6 +35,9 @@ export class Machine {
     this.hostname = (named === undefined ? "localhost" : this.read(named).trim()).toLowerCase();
     this.address = io.addressBook.resolve({ host: "127.0.0.1", port: 0 }).host;
   }
+
+  /** The host's time of day, in ms since 1970. */
+  readonly now = (): number => hostTime(this.io);
 
   get isDry(): boolean {
     return this.dryFolder !== undefined;

@@ -22,6 +22,7 @@ export interface Wanted {
   readonly subject: Buffer;
   readonly publicKey: KeyObject;
   readonly serial: Buffer;
+  readonly notBefore: Date;
   readonly days: number;
   readonly digest: Digest;
   /** what $names in it mean */
@@ -31,7 +32,7 @@ export interface Wanted {
 
 /** @param by an authority, or the key that signs for itself */
 export function issue(wanted: Wanted, by: Authority | KeyObject): X509Certificate {
-  const { subject, publicKey, serial, config } = wanted;
+  const { subject, publicKey, serial, config, notBefore } = wanted;
   const authority = "certificate" in by ? by : undefined;
   const key = "certificate" in by ? by.key : by;
   const parent = authority === undefined ? undefined : partsOf(authority.certificate);
@@ -41,13 +42,12 @@ export function issue(wanted: Wanted, by: Authority | KeyObject): X509Certificat
       ? { keyId: usualKeyId(createPublicKey(key)), issuer: subject, serial }
       : { keyId: subjectKeyIdOf(parent.extensions), issuer: parent.issuer, serial: parent.serial };
   const source = { config, subjectKeyId: own, issuer };
-  const now = new Date();
   const body = {
     serial,
     issuer: parent?.subject ?? subject,
     subject,
-    notBefore: now,
-    notAfter: new Date(now.getTime() + wanted.days * DAY_MS),
+    notBefore,
+    notAfter: new Date(notBefore.getTime() + wanted.days * DAY_MS),
     publicKey,
     extensions: withKeyIds(wanted.extensions(source), source, createPublicKey(key).equals(publicKey)),
   };

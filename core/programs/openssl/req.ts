@@ -17,6 +17,7 @@ import { loadPrivateKey, makeKey, privateKeyText } from "./private-keys.ts";
 import { loadRequest } from "./requests.ts";
 import { configuredAttributes, configuredName, subjectOf } from "./subject.ts";
 import { existsSync } from "../../ground/platform/rights/fs.ts";
+import { hostTime } from "../host-time.ts";
 
 const VALUED = "in out config section subj days key keyout newkey pkeyopt set_serial addext extensions reqexts passin passout reqopt CA CAkey";
 const PLAIN = `new x509 verify text noout subject pubkey modulus batch nodes noenc utf8 ${DIGESTS}`;
@@ -120,6 +121,7 @@ async function selfSigned(
     subject,
     publicKey: publicKey ?? createPublicKey(key!),
     serial: serial === undefined ? randomSerial() : serialOf("req", serial),
+    notBefore: new Date(hostTime(io)),
     days: options.number("days", DEFAULT_DAYS),
     digest: digestOf(options, config.value(place, "default_md")),
     config,

@@ -1,33 +1,24 @@
 /** openssl s_client: shakes hands with a server and tells what came of it. */
-import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
-import { connect, type DetailedPeerCertificate, type TLSSocket } from "node:tls";
+import { connect, type TLSSocket } from "node:tls";
 import type { ProgramIo } from "../program.ts";
 import { issuerText, subjectText } from "./name-text.ts";
 import { OpensslError, readOpenssl } from "./options.ts";
 import { trustedAuthorities } from "../trusted-authorities.ts";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
 import { fileError } from "../../ground/platform/system-words.ts";
+import { PURPOSE, SELF_SIGNED, chainProblem, peerChain, presentedChain } from "../../ground/tls/chain-problem.ts";
+import { hostTime } from "../host-time.ts";
 
 const CODES: Readonly<Record<string, string>> = {
   "": "0 (ok)",
+  CERT_NOT_YET_VALID: "9 (certificate is not yet valid)",
   CERT_HAS_EXPIRED: "10 (certificate has expired)",
   DEPTH_ZERO_SELF_SIGNED_CERT: "18 (self-signed certificate)",
   SELF_SIGNED_CERT_IN_CHAIN: "19 (self-signed certificate in certificate chain)",
   UNABLE_TO_GET_ISSUER_CERT_LOCALLY: "20 (unable to get local issuer certificate)",
   UNABLE_TO_VERIFY_LEAF_SIGNATURE: "21 (unable to verify the first certificate)",
 };
-
-function chainOf(socket: TLSSocket): X509Certificate[] {
-  const chain: DetailedPeerCertificate[] = [];
-  for (
-    let next: DetailedPeerCertificate | undefined = socket.getPeerCertificate(true);
-    next !== undefined && next.raw !== undefined && !chain.includes(next);
-    next = next.issuerCertificate
-  )
-    chain.push(next);
-  return chain.map(({ raw }) => new X509Certificate(raw));
-}
 
 export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<number> {
   const options = readOpenssl("s_client", argv, "connect cert key CAfile servername verify alpn", "showcerts brief quiet tls1_2 tls1_3 verify_return_error");
@@ -63,19 +54,20 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
     io.stderr.write(`${problem}\n`);
     return 1;
   }
-  io.stdout.write(`CONNECTED(00000003)\n${report(socket, options.has("showcerts"))}`);
+  const verdict =
+    String(socket.authorizationError) === SELF_SIGNED ? SELF_SIGNED : (chainProblem(peerChain(socket, ca, PURPOSE.server), hostTime(io))?.code ?? "");
+  io.stdout.write(`CONNECTED(00000003)\n${report(socket, verdict, options.has("showcerts"))}`);
   return exchange(socket, io);
 }
 
-function report(socket: TLSSocket, all: boolean): string {
-  const chain = chainOf(socket);
+function report(socket: TLSSocket, code: string, all: boolean): string {
+  const chain = presentedChain(socket);
   const [leaf] = chain;
   const sent = chain.map(
     (one, at) =>
       ` ${at} s:${subjectText(one)}\n   i:${issuerText(one)}\n   v:NotBefore: ${one.validFrom}; NotAfter: ${one.validTo}\n${all ? one.toString() : ""}`,
   );
   const cipher = socket.getCipher();
-  const code = (socket.authorizationError as unknown as string | null) ?? "";
   return [
     "---\nCertificate chain\n",
     ...sent,

@@ -7,6 +7,7 @@ import { loadText, openInput, pemBlocks } from "./files.ts";
 import { certificateIn } from "./issue.ts";
 import { subjectText } from "./name-text.ts";
 import { OpensslError, readOpenssl } from "./options.ts";
+import { hostTime } from "../host-time.ts";
 
 const PURPOSES = "nssslserver smimesign smimeencrypt crlsign ocsphelper timestampsign".split(" ");
 
@@ -54,7 +55,7 @@ export async function verify(io: ProgramIo, argv: readonly string[]): Promise<nu
       const failed = "Unable to load certificate file";
       const certificate = certificateIn(Buffer.from(await loadText(io, file, "certificate file", failed), "latin1"));
       if (certificate === undefined) throw new OpensslError(`Could not read certificate file from ${name}\n${failed}`);
-      const chain = chainOf(certificate, trust, Date.now());
+      const chain = chainOf(certificate, trust, hostTime(io));
       for (const { code: number, depth, text } of chain.problems)
         io.stderr.write(`${subjectText(chain.certificates[depth]!)}\nerror ${number} at ${depth} depth lookup: ${text}\n`);
       if (chain.problems.length > 0) throw new OpensslError(`error ${name}: verification failed`);

@@ -11,6 +11,7 @@ import { OpensslError, type OpensslOptions } from "./options.ts";
 import { loadPrivateKey } from "./private-keys.ts";
 import { loadRequest } from "./requests.ts";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
+import { hostTime } from "../host-time.ts";
 
 const DEFAULT_DAYS = 30;
 
@@ -63,6 +64,7 @@ export async function signRequested(io: ProgramIo, options: OpensslOptions): Pro
       subject: request.subject,
       publicKey: own === undefined ? request.publicKey : createPublicKey(own),
       serial: serial ?? nextSerial(io, options),
+      notBefore: new Date(hostTime(io)),
       days,
       digest: digestOf(options),
       config,

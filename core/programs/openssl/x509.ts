@@ -9,6 +9,7 @@ import { modulusLine } from "./key-text.ts";
 import { issuerText, nameHash, subjectText } from "./name-text.ts";
 import { DIGESTS, OpensslError, type OpensslOptions, readOpenssl } from "./options.ts";
 import { signRequested } from "./x509-sign.ts";
+import { hostTime } from "../host-time.ts";
 
 const PRINTING = "in out checkend checkhost checkip ext inform outform nameopt certopt";
 const SIGNING = "CA CAkey CAserial set_serial days extfile extensions copy_extensions signkey key passin";
@@ -54,7 +55,7 @@ export async function x509(io: ProgramIo, argv: readonly string[]): Promise<numb
     checkip: () => `IP ${options.value("checkip")!} does ${certificate.checkIP(options.value("checkip")!) === undefined ? "NOT " : ""}match certificate\n`,
   };
   const text = argv.map((word) => (word.startsWith("-") ? (parts[word.replace(/^--?/, "")]?.() ?? "") : "")).join("");
-  const expires = Date.parse(certificate.validTo) <= Date.now() + options.number("checkend", 0) * 1000;
+  const expires = Date.parse(certificate.validTo) <= hostTime(io) + options.number("checkend", 0) * 1000;
   const verdict = options.has("checkend") ? `Certificate will ${expires ? "" : "not "}expire\n` : "";
   const whole = options.has("noout") ? "" : /^der$/i.test(options.value("outform") ?? "") ? certificate.raw : certificate.toString();
   writeOutput(io, options.value("out"), Buffer.concat([Buffer.from(text + verdict), Buffer.from(whole)]));

@@ -113,6 +113,7 @@ export class Programs {
       },
       descriptor: (number) => descriptors.get(number),
       addressBook: this.host.addressBook,
+      clockSkewMs: () => this.host.clock?.skewMs ?? 0,
       signal: process.signal,
       job: {
         onStop: (listener) => process.onStop(listener),

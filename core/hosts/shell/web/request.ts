@@ -4,9 +4,11 @@ import { type IncomingMessage, request as plainRequest } from "node:http";
 import { request as tlsRequest } from "node:https";
 import { isIP } from "node:net";
 import { basename } from "node:path";
-import { checkServerIdentity } from "node:tls";
+import { checkServerIdentity, type ConnectionOptions, type TLSSocket } from "node:tls";
 import type { AddressBook } from "../../../ground/platform/address-book.ts";
 import { readFileSync } from "../../../ground/platform/rights/fs.ts";
+import { SELF_SIGNED } from "../../../ground/tls/chain-problem.ts";
+import { HttpsAgent } from "../../../ground/tls/https-agent.ts";
 
 export const CURL_VERSION = "8.14.1";
 
@@ -23,6 +25,8 @@ export interface WebRequest {
   readonly key: string;
   /** takes any certificate */
   readonly insecure: boolean;
+  /** the host's time of day, by which certificates are validated */
+  readonly now: () => number;
   /** 0: as long as it takes */
   readonly timeoutMs: number;
   /** the same for the connection alone */
@@ -39,6 +43,13 @@ export class WebError extends Error {
     message: string,
   ) {
     super(message);
+  }
+}
+
+/** curl uses OpenSSL, which rejects a certificate with the subject of its CA. */
+class OpensslAgent extends HttpsAgent {
+  protected override refusal(socket: TLSSocket, options: ConnectionOptions): Error | undefined {
+    return String(socket.authorizationError) === SELF_SIGNED ? Object.assign(new Error(SELF_SIGNED), { code: SELF_SIGNED }) : super.refusal(socket, options);
   }
 }
 
@@ -67,14 +78,16 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
     signal: request.signal,
   };
   return new Promise((resolve, reject) => {
+    const ca = secure && request.ca !== "" ? fileOf(request.ca, 77, "error setting certificate verify locations") : undefined;
     const sent = secure
       ? tlsRequest({
           ...options,
+          agent: new OpensslAgent(ca, {}, request.now),
           rejectUnauthorized: !request.insecure,
           ...(isIP(name) === 0 ? { servername: name } : { servername: "" }),
           // of the host that was asked for, wherever the book has led
           checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
-          ...(request.ca !== "" && { ca: fileOf(request.ca, 77, "error setting certificate verify locations") }),
+          ...(ca !== undefined && { ca }),
           ...(request.cert !== "" && {
             cert: fileOf(request.cert, 58, "could not load PEM client certificate"),
             key: fileOf(request.key || request.cert, 58, "unable to set private key file"),
@@ -114,6 +127,8 @@ const VERIFY: Readonly<Record<string, string>> = {
   SELF_SIGNED_CERT_IN_CHAIN: "self-signed certificate in certificate chain",
   DEPTH_ZERO_SELF_SIGNED_CERT: "self-signed certificate",
   CERT_HAS_EXPIRED: "certificate has expired",
+  CERT_NOT_YET_VALID: "certificate is not yet valid",
+  INVALID_PURPOSE: "unsuitable certificate purpose",
   CERT_SIGNATURE_FAILURE: "certificate signature failure",
 };
 

@@ -13,6 +13,7 @@ import { commandHelp, programHelp } from "./help.ts";
 import { V2Client, V2ConnectionError, V2ServerError } from "./http.ts";
 import { keyCommands } from "./keys.ts";
 import { clusterHealthCommand, memberCommand } from "./members.ts";
+import { hostTime } from "../../host-time.ts";
 
 const help: V2Flag = { names: ["help", "h"], kind: "bool", usage: "show help" };
 
@@ -69,7 +70,12 @@ function dialerOf({ values }: V2Flags, io: ProgramIo): TlsDialer | undefined {
   const [certFile, keyFile, trustedCaFile] = [file("cert-file", "ETCDCTL_CERT_FILE"), file("key-file", "ETCDCTL_KEY_FILE"), file("ca-file", "ETCDCTL_CA_FILE")];
   if (certFile === "" && keyFile === "" && trustedCaFile === "") return undefined;
   try {
-    return new TlsDialer({ ...noTls, certFile, keyFile, trustedCaFile }, [], (name) => readTlsFile(io.path(name)));
+    return new TlsDialer(
+      { ...noTls, certFile, keyFile, trustedCaFile },
+      [],
+      (name) => readTlsFile(io.path(name)),
+      () => hostTime(io),
+    );
   } catch (error) {
     if (error instanceof TlsError) throw failure(error.message);
     throw error;

@@ -48,7 +48,7 @@ export class Api {
     access: Access,
     private readonly patienceMs: number,
   ) {
-    this.client = new KubeClient(access, machine.io.addressBook, userAgentOf("kubeadm", machine.version));
+    this.client = new KubeClient(access, machine.io.addressBook, userAgentOf("kubeadm", machine.version), machine.now);
   }
 
   /** Does something as whoever a kubeconfig says. @throws KubeadmError */

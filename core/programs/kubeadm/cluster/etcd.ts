@@ -8,6 +8,7 @@ import { type ClusterConfiguration, durationMs, type Plan } from "../configurati
 import { manifestOf, manifestPath } from "../files/manifests.ts";
 import { KubeadmError, type Machine, wrapped } from "../machine.ts";
 import { type Api, SYSTEM } from "./api.ts";
+import { hostTime } from "../../host-time.ts";
 
 const ADVERTISED = "kubeadm.kubernetes.io/etcd.advertise-client-urls";
 const CALL_MS = 5000;
@@ -28,7 +29,13 @@ async function ask<T>(
   };
   const real = (path: string | undefined): string => (path === undefined ? "" : io.path(machine.placed(path)));
   const tls =
-    caFile === undefined ? {} : { tls: new TlsDialer({ ...noTls, trustedCaFile: real(caFile), certFile: real(certFile), keyFile: real(keyFile) }, ["h2"]) };
+    caFile === undefined
+      ? {}
+      : {
+          tls: new TlsDialer({ ...noTls, trustedCaFile: real(caFile), certFile: real(certFile), keyFile: real(keyFile) }, ["h2"], undefined, () =>
+            hostTime(io),
+          ),
+        };
   const channel = connectPatiently(urls, { addressBook: io.addressBook, dialTimeoutMs: CALL_MS, ...tls });
   try {
     return await work(new Client(channel));

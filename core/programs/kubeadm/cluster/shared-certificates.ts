@@ -38,7 +38,7 @@ export async function uploadCertificates(machine: Machine, api: Api, cluster: Cl
   };
   // a token that can do nothing but end, and take with it what it owns
   const owner = await api.create(
-    tokenSecret(newToken(), { ttl: "2h", description: "Proxy for managing TTL for the kubeadm-certs secret", usages: [], groups: [] }),
+    tokenSecret(newToken(), { ttl: "2h", description: "Proxy for managing TTL for the kubeadm-certs secret", usages: [], groups: [] }, machine.now()),
   );
   const ownerReferences = [
     { apiVersion: "v1", kind: "Secret", name: owner.metadata.name, uid: owner.metadata.uid ?? "", controller: true, blockOwnerDeletion: true },

@@ -26,6 +26,7 @@ export function partsOfToken(token: string): readonly [id: string, secret: strin
 export function tokenSecret(
   token: string,
   { ttl = "24h", description, usages = ["signing", "authentication"], groups: extra = [NODE_TOKEN_GROUP] }: BootstrapToken,
+  now: number,
 ): KubeObject {
   const [id, secret] = partsOfToken(token);
   const values = {
@@ -33,7 +34,7 @@ export function tokenSecret(
     "token-secret": secret,
     ...Object.fromEntries(usages.map((usage) => [`usage-bootstrap-${usage}`, "true"])),
     ...(extra.length > 0 && { "auth-extra-groups": extra.join(",") }),
-    ...(durationMs(String(ttl)) > 0 && { expiration: timeText(Date.now() + durationMs(ttl)) }),
+    ...(durationMs(String(ttl)) > 0 && { expiration: timeText(now + durationMs(ttl)) }),
     ...(description !== undefined && description !== "" && { description }),
   };
   const data = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, Buffer.from(value).toString("base64")]));

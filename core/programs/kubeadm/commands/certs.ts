@@ -31,7 +31,7 @@ async function clusterFor(machine: Machine, flags: FlagSet, who: string, quietly
 async function checkExpiration(machine: Machine, flags: FlagSet): Promise<void> {
   const isJson = flags.string("output") === "json";
   const cluster = await clusterFor(machine, flags, "check-expiration", isJson);
-  const now = Date.now();
+  const now = machine.now();
   const rows = heldBy(cluster).map((held) => {
     const validTo = certificateOf(machine, held)?.validTo;
     const signer = CERTIFICATES.find(({ name }) => name === (held.authority || held.name))!;

@@ -215,7 +215,7 @@ const PHASES: readonly Phase<Run>[] = [
         const { machine, flags, tokens } = run;
         if (!flags.bool("skip-token-print")) machine.say(`[bootstrap-token] Using token: ${tokens.map(({ token }) => token).join(", ")}`);
         machine.say("[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles");
-        await api.put(...tokens.map((one) => tokenSecret(one.token, one)));
+        await api.put(...tokens.map((one) => tokenSecret(one.token, one, machine.now())));
         await allowJoining(machine, api);
         await publishCluster(machine, api);
       }),

@@ -23,12 +23,16 @@ const CREATE_FLAGS = [
 
 async function create(machine: Machine, flags: FlagSet): Promise<void> {
   const [made = newToken()] = flags.args;
-  const secret = tokenSecret(made, {
-    ttl: `${flags.durationMs("ttl")}ms`,
-    description: flags.string("description"),
-    usages: flags.strings("usages"),
-    groups: flags.strings("groups"),
-  });
+  const secret = tokenSecret(
+    made,
+    {
+      ttl: `${flags.durationMs("ttl")}ms`,
+      description: flags.string("description"),
+      usages: flags.strings("usages"),
+      groups: flags.strings("groups"),
+    },
+    machine.now(),
+  );
   await ask(machine, flags, async (api) => {
     if ((await api.get("Secret", SYSTEM, secret.metadata.name!)) !== undefined) throw new KubeadmError(`a token with id "${made.slice(0, 6)}" already exists`);
     await api.create(secret);
@@ -61,7 +65,7 @@ async function list(machine: Machine, flags: FlagSet): Promise<void> {
     const ends = read("expiration");
     const usages = ["authentication", "signing"].filter((one) => read(`usage-bootstrap-${one}`) === "true").join(",");
     const words = [usages, read("description"), read("auth-extra-groups")].map((one) => one || "<none>");
-    return [`${read("token-id")}.${read("token-secret")}`, ends === "" ? "<forever>" : residual(Date.parse(ends) - Date.now()), ends || "<never>", ...words];
+    return [`${read("token-id")}.${read("token-secret")}`, ends === "" ? "<forever>" : residual(Date.parse(ends) - machine.now()), ends || "<never>", ...words];
   });
   machine.io.stdout.write(columns([["TOKEN", "TTL", "EXPIRES", "USAGES", "DESCRIPTION", "EXTRA GROUPS"], ...rows]));
 }

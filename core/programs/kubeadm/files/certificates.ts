@@ -103,13 +103,14 @@ export function authorityOf(machine: Machine, { certificatesDir }: ClusterConfig
 
 /** A new key, and a certificate for it. */
 export async function issue(
+  machine: Machine,
   authority: Authority,
   cluster: ClusterConfiguration,
   what: Subject & Pick<CertificateRequest, "hosts" | "usages">,
   validMs = durationMs(cluster.certificateValidityPeriod),
 ): Promise<{ readonly cert: string; readonly key: string }> {
   const own = await newKey(cluster);
-  const span = { notBefore: new Date(Date.now() - BACKDATE_MS), notAfter: new Date(Date.now() + validMs) };
+  const span = { notBefore: new Date(machine.now() - BACKDATE_MS), notAfter: new Date(machine.now() + validMs) };
   return { cert: authority.issue({ ...what, ...span, publicKey: own.publicKey }), key: own.pem };
 }
 
@@ -145,8 +146,11 @@ export async function ensureCertificate(machine: Machine, plan: Plan, certificat
     let made: { readonly cert: string; readonly key: string };
     if (by === undefined) {
       const own = await newKey(cluster);
-      made = { cert: Authority.make(name, new Date(), durationMs(cluster.caCertificateValidityPeriod) / DAY_MS, own, [name]).certificate, key: own.pem };
-    } else made = await issue(authorityOf(machine, cluster, by), cluster, { ...subject(plan), usages, hosts: [...names, ...addresses] });
+      made = {
+        cert: Authority.make(name, new Date(machine.now()), durationMs(cluster.caCertificateValidityPeriod) / DAY_MS, own, [name]).certificate,
+        key: own.pem,
+      };
+    } else made = await issue(machine, authorityOf(machine, cluster, by), cluster, { ...subject(plan), usages, hosts: [...names, ...addresses] });
     machine.say(`[certs] Generating "${file}" certificate and key`);
     machine.write(`${path}.crt`, made.cert);
     machine.write(`${path}.key`, made.key, 0o600);
@@ -165,7 +169,7 @@ export async function ensureAccountKey(machine: Machine, { cluster }: Plan): Pro
 
 export async function kubeconfigFor(machine: Machine, { cluster }: Plan, server: string, subject: Subject, validMs?: number): Promise<string> {
   const authority = authorityOf(machine, cluster, "ca");
-  const own = await issue(authority, cluster, { ...subject, hosts: [], usages: ["client"] }, validMs);
+  const own = await issue(machine, authority, cluster, { ...subject, hosts: [], usages: ["client"] }, validMs);
   return kubeconfigText(cluster.clusterName, subject.name, { server, ca: authority.certificate, ...own });
 }
 

@@ -48,7 +48,7 @@ export function certificateOf(machine: Machine, { path }: Held): X509Certificate
 
 /** @throws KubeadmError */
 export async function renew(machine: Machine, cluster: ClusterConfiguration, { path, authority }: Held, old: X509Certificate): Promise<void> {
-  const { cert, key } = await issue(authorityOf(machine, cluster, authority), cluster, {
+  const { cert, key } = await issue(machine, authorityOf(machine, cluster, authority), cluster, {
     ...subjectOf(partsOf(old).subject),
     hosts: (old.subjectAltName ?? "").split(", ").flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []),
     // node calls extended uses keyUsage

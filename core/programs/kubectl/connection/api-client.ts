@@ -15,6 +15,7 @@ import { klogLine } from "./klog.ts";
 import type { Target } from "./target.ts";
 import { dialWords } from "../../../ground/tls/dial-words.ts";
 import { HttpsAgent } from "../../../ground/tls/https-agent.ts";
+import { hostTime } from "../../host-time.ts";
 
 export interface Asked {
   readonly body?: unknown;
@@ -56,7 +57,9 @@ export class ApiClient {
       throw new KubectlError(`Error in configuration: invalid server URL ${JSON.stringify(target.server)}: ${(error as Error).message}`, 1, true);
     }
     this.agent =
-      this.url.protocol === "https:" ? new HttpsAgent(target.ca, { keepAlive: true, maxSockets: 16 }) : new HttpAgent({ keepAlive: true, maxSockets: 16 });
+      this.url.protocol === "https:"
+        ? new HttpsAgent(target.ca, { keepAlive: true, maxSockets: 16 }, () => hostTime(io))
+        : new HttpAgent({ keepAlive: true, maxSockets: 16 });
   }
 
   close(): void {

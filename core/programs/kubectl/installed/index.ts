@@ -27,7 +27,8 @@ export function installedKubectl(search: Search): Program {
     return undefined;
   };
   return async (io) => {
-    const line = handed(io);
+    // the installed kubectl would validate certificates by the machine's clock
+    const line = (io.clockSkewMs?.() ?? 0) === 0 ? handed(io) : undefined;
     const program = line && (await (chosen ??= choose(io, line)));
     if (line !== undefined && program !== undefined) return runInstalled(program, line, io);
     // not into what a script reads

@@ -10,6 +10,7 @@ import { send, WebError } from "../../web/request.ts";
 import { openMade } from "../made.ts";
 import type { Given } from "./given.ts";
 import type { Report } from "./report.ts";
+import { hostTime } from "../../../../programs/host-time.ts";
 
 const REDIRECTS_MAX = 50;
 
@@ -110,6 +111,7 @@ async function followed(
         cert: file("cert"),
         key: file("key"),
         insecure: options.has("insecure"),
+        now: () => hostTime(io),
         timeoutMs: Number(options.value("max-time") ?? 0) * 1000,
         connectMs: Number(options.value("connect-timeout") ?? 0) * 1000,
         onReached: (moment) => report.reached(moment),

@@ -1,0 +1,13 @@
+/** The time of day in a process that a lab started on one of its hosts: `fault skew-clock` moves it. In any other process it is the true time. */
+
+/** Environment variable: how many ms the host's clock is ahead when the process starts. Later changes arrive as a `ClockWord`. */
+export const CLOCK_SKEW = "QUORUM_LAB_CLOCK_SKEW_MS";
+
+let skewMs = Number(process.env[CLOCK_SKEW]) || 0;
+
+/** ms since 1970 */
+export const processTime = (): number => Date.now() + skewMs;
+
+export function setProcessSkew(ms: number): void {
+  skewMs = ms;
+}
