@@ -57,6 +57,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
         }),
       });
       lab.start();
+      expect(await lab.whenFounded(200_000)).toBe(true);
     }, 240_000);
     afterAll(async () => {
       await lab.close("discard");

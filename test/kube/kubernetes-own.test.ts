@@ -81,6 +81,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       lab.start();
       for (const host of without) await lab.machine(host).services.stop("kube-apiserver");
       await expect.poll(() => at("m1", "get", "--raw", "/readyz").catch(String), WAIT).toBe("ok");
+      expect(await lab.whenFounded(WAIT.timeout)).toBe(true);
     }
 
     const at = async (host: string, ...args: string[]): Promise<string> => {

@@ -11,7 +11,7 @@ import type { HostFiles } from "../shell/world.ts";
 import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import { AUTHORITY_DAYS, authorityOn, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
-import { kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
+import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 
 const FOLDER = "/etc/kubernetes/pki";
 
@@ -37,12 +37,11 @@ export const ADMIN_CONFIG = "/etc/kubernetes/admin.conf";
 /** what kubectl reads where nothing else is said */
 export const ROOT_CONFIG = "/root/.kube/config";
 
+const ADMIN = "kubernetes-admin";
+
 /** the first address of --service-cluster-ip-range, which is the API server's */
 const SERVICE_ADDRESS = "10.96.0.1";
 const SERVICE_NAMES = ["kubernetes", "kubernetes.default", "kubernetes.default.svc", "kubernetes.default.svc.cluster.local"];
-
-/** Owns everything; until kubeadm 1.28 this was who admin.conf says one is. */
-const ADMIN: KubeIdentity = { name: "kubernetes-admin", organizations: ["system:masters"] };
 
 /** Who a client certificate says one is: O are groups. */
 export interface KubeIdentity {
@@ -69,8 +68,9 @@ export class KubernetesPki {
   /**
    * Writes a new host's certificates and kubeconfigs.
    * @param etcd the authority that the host's etcd believes; undefined: it speaks plaintext
+   * @param adminGroup the group of admin.conf and of the API server's client certificate for kubelets
    */
-  furnish(tree: HostFiles, host: HostAddress, etcd: LabPki | undefined): void {
+  furnish(tree: HostFiles, host: HostAddress, etcd: LabPki | undefined, adminGroup: string): void {
     const { ca, frontProxy, serviceAccountKey } = this.open();
     mkdirSync(tree.real(FOLDER), { recursive: true });
     put(tree, KUBE_PKI.ca, ca.certificate);
@@ -86,20 +86,20 @@ export class KubernetesPki {
       ca,
       KUBE_PKI.kubeletClientCert,
       KUBE_PKI.kubeletClientKey,
-      clientOf({ name: "kube-apiserver-kubelet-client", organizations: ["system:masters"] }),
+      clientOf({ name: "kube-apiserver-kubelet-client", organizations: [adminGroup] }),
     );
     this.write(tree, frontProxy, KUBE_PKI.frontProxyClientCert, KUBE_PKI.frontProxyClientKey, clientOf({ name: "front-proxy-client", organizations: [] }));
     etcd?.issueClient(tree, KUBE_PKI.etcdClientCert, KUBE_PKI.etcdClientKey, "kube-apiserver-etcd-client");
-    const admin = this.configFor(host, ADMIN);
+    const admin = kubeconfigText("kubernetes", ADMIN, this.accessFor(host, { name: ADMIN, organizations: [adminGroup] }));
     for (const path of [ADMIN_CONFIG, ROOT_CONFIG]) put(tree, path, admin, 0o600);
   }
 
-  /** A kubeconfig for the host's own API server, with a certificate that says who one is. */
-  configFor(host: HostAddress, identity: KubeIdentity): string {
+  /** The host's own API server, and a new client certificate for that identity. */
+  accessFor(host: HostAddress, identity: KubeIdentity): Required<Omit<Access, "token">> {
     const { ca } = this.open();
     const own = newPrivateKey();
     const credentials = { cert: this.issue(ca, own.publicKey, clientOf(identity)), key: own.pem };
-    return kubeconfigText("kubernetes", identity.name, { server: `https://${host.address}:${host.apiserverPort}`, ca: ca.certificate, ...credentials });
+    return { server: `https://${host.address}:${host.apiserverPort}`, ca: ca.certificate, ...credentials };
   }
 
   /** Makes the host's serving certificate good for an address that the host has got since, where it is still of this authority. */

@@ -5,8 +5,10 @@ import type { HostFiles } from "../shell/world.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
 import { KUBERNETES_VERSION, kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
 import { statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
+import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
-import { KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_KUBECONFIG, kubeletConfig, kubeletFlags } from "../../programs/kubeadm/files/kubelet.ts";
+import { KUBECONFIGS, kubeconfigPath } from "../../programs/kubeadm/files/certificates.ts";
+import { KUBELET_CLIENT, KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_KUBECONFIG, kubeletConfig, kubeletFlags } from "../../programs/kubeadm/files/kubelet.ts";
 import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../../programs/kubeadm/files/manifests.ts";
 import type { MemberPlan } from "../member/member-files.ts";
 import { archiveOf, SOURCES } from "../shell/packages.ts";
@@ -44,14 +46,6 @@ ExecStart=
 ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `;
 
-/** Whose kubeconfigs kubeadm writes beside admin.conf. */
-const KUBECONFIGS: readonly (readonly [string, (node: string) => KubeIdentity])[] = [
-  [KUBELET_KUBECONFIG, (node) => ({ name: `system:node:${node}`, organizations: ["system:nodes"] })],
-  ["/etc/kubernetes/controller-manager.conf", () => ({ name: "system:kube-controller-manager", organizations: [] })],
-  ["/etc/kubernetes/scheduler.conf", () => ({ name: "system:kube-scheduler", organizations: [] })],
-  ["/etc/kubernetes/super-admin.conf", () => ({ name: "kubernetes-super-admin", organizations: ["system:masters"] })],
-];
-
 /** What Kubernetes' packages bring, where it is missing. */
 export function furnishPackages(tree: HostFiles): void {
   // who gives the kubelet a unit of their own takes it away, and does not find it again at the next opening
@@ -75,9 +69,20 @@ export function furnishManifests(tree: HostFiles, member: MemberPlan, names: rea
   for (const name of names) put(tree, manifestPath(name), manifestOf(name, preparedPlan(member)), 0o600);
 }
 
-/** @param configFor a kubeconfig for the host's own API server with that identity's certificate */
-export function furnishKubeconfigs(tree: HostFiles, node: string, configFor: (identity: KubeIdentity) => string): void {
-  for (const [file, identity] of KUBECONFIGS) put(tree, file, configFor(identity(node)), 0o600);
+/**
+ * The kubeconfigs that kubeadm writes beside admin.conf.
+ * @param isFirst the host of `kubeadm init`; `kubeadm join` writes no super-admin.conf
+ */
+export function furnishKubeconfigs(tree: HostFiles, member: MemberPlan, isFirst: boolean, accessFor: (identity: KubeIdentity) => Access): void {
+  const plan = preparedPlan(member);
+  for (const { name, subject } of KUBECONFIGS) {
+    if (name === "admin" || (name === "super-admin" && !isFirst)) continue;
+    const identity = subject(plan);
+    const access = accessFor(identity);
+    const certificateFile = name === "kubelet" ? KUBELET_CLIENT : undefined;
+    if (certificateFile !== undefined) put(tree, certificateFile, `${access.cert!}${access.key!}`, 0o600);
+    put(tree, kubeconfigPath(name), kubeconfigText(plan.cluster.clusterName, identity.name, access, certificateFile), 0o600);
+  }
 }
 
 function put(tree: HostFiles, name: string, text: string, mode = 0o644): void {

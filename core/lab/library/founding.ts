@@ -102,7 +102,10 @@ export class Founding {
     await host.services.start(host.memberUnit);
   }
 
-  /** The last phases of `kubeadm init`, by the program itself. These control planes get no taint: there are no workers. */
+  /**
+   * The last phases of `kubeadm init`, by the program itself; the first also gives admin.conf its permissions.
+   * These control planes get no taint: there are no workers.
+   */
   private async finishKubeadm(): Promise<void> {
     const { voters, learners, world } = this.options;
     const hosts = [...voters, ...learners].filter((host) => host.kubeadm !== undefined && host.services.status("kubelet").enabled);
@@ -113,11 +116,10 @@ export class Founding {
         "kind: InitConfiguration\nnodeRegistration:\n  taints: []",
         `kind: ClusterConfiguration\ncontrolPlaneEndpoint: ${hosts[0]!.address}:6443`,
       ].map((document) => `apiVersion: kubeadm.k8s.io/v1beta4\n${document}\n`);
-      const admin = "--kubeconfig /etc/kubernetes/admin.conf";
       const steps = phases.map((phase) => {
-        const line = `kubeadm init phase ${phase} --config $C ${admin}`;
+        const line = `kubeadm init phase ${phase} --config $C`;
         // as in a cluster that is older than a day: drills count Secrets
-        return phase === "bootstrap-token" ? `T=$(${line}) && kubeadm token delete ${admin} $(sed -n 's/.*Using token: //p' <<< "$T")` : line;
+        return phase === "bootstrap-token" ? `T=$(${line}) && kubeadm token delete $(sed -n 's/.*Using token: //p' <<< "$T")` : line;
       });
       const terminal = new CapturingTerminal();
       const script = `C=/etc/kubernetes/kubeadm-config.yaml; printf %s '${config.join("---\n")}' > $C && ${steps.join(" && ")}`;

@@ -15,6 +15,7 @@ import type { Clock } from "../../ground/platform/clock.ts";
 import { statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { ApiserverWord } from "../../ground/probe/apiserver-channel.ts";
 import type { MemberWord } from "../../ground/probe/channel.ts";
+import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
 import { CommandError } from "../contract/host.ts";
 import type { LabShape } from "../contract/labs.ts";
 import type { ProcessState } from "../contract/state.ts";
@@ -89,10 +90,11 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
   const planOf = (own: HostAddress): HostPlan => hostPlan(own, options);
   const furnishKubernetes = (tree: HostTree, own: HostAddress): void => {
     if (shape.empty === true) return;
-    kubernetes.furnish(tree, own, etcd);
     const { flavour, spare, member } = planOf(own);
+    // on systemd's hosts no kubeadm runs that would bind its group to a role
+    kubernetes.furnish(tree, own, etcd, flavour === "kubeadm" ? CLUSTER_ADMINS : "system:masters");
     if (flavour !== "kubeadm") return;
-    furnishKubeconfigs(tree, own.host, (identity) => kubernetes.configFor(own, identity));
+    furnishKubeconfigs(tree, member, own.host === plan[0]!.host, (identity) => kubernetes.accessFor(own, identity));
     furnishKubelet(tree, member);
     configureNetwork(tree, "lab");
     if (!spare) furnishManifests(tree, member);

@@ -8,6 +8,8 @@ export const KUBERNETES_FOLDER = "/etc/kubernetes";
 export const MANIFESTS = `${KUBERNETES_FOLDER}/manifests`;
 export const CRI_SOCKET = "unix:///var/run/containerd/containerd.sock";
 export const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
+/** The group of admin.conf, and the name of the ClusterRoleBinding that gives it its permissions. */
+export const CLUSTER_ADMINS = "kubeadm:cluster-admins";
 export const NODE_TOKEN_GROUP = "system:bootstrappers:kubeadm:default-node-token";
 
 export interface Argument {

@@ -3,12 +3,13 @@ import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfi
 import { listAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { applyDns, applyProxy } from "../cluster/addons.ts";
-import { Api, clusterBinding, groups } from "../cluster/api.ts";
+import { ensureAdminBinding } from "../cluster/admin-binding.ts";
+import { Api } from "../cluster/api.ts";
 import { markControlPlane, noteSocket, uploadCluster, uploadKubelet } from "../cluster/configuration.ts";
 import { newCertificateKey, uploadCertificates } from "../cluster/shared-certificates.ts";
 import { allowJoining, joinWords, newToken, partsOfToken, publishCluster, tokenSecret } from "../cluster/tokens.ts";
 import { type BootstrapToken, durationMs, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
-import { ADMIN_CONFIG, CERTIFICATES, ensureAccountKey, ensureCertificate, ensureKubeconfig, KUBECONFIGS, kubeconfigPath } from "../files/certificates.ts";
+import { ADMIN_CONFIG, CERTIFICATES, ensureAccountKey, ensureCertificate, ensureKubeconfig, KUBECONFIGS } from "../files/certificates.ts";
 import { KUBELET_CLIENT, KUBELET_KUBECONFIG, kubeletConfig } from "../files/kubelet.ts";
 import { COMPONENTS } from "../files/manifests.ts";
 import { awaitHealth, awaitKubelet, restartKubelet, troubleshooting, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
@@ -29,16 +30,11 @@ interface Run {
   isAdmin: boolean;
 }
 
-const SUPER_ADMIN = kubeconfigPath("super-admin");
-
-/** admin.conf has its rights by a binding, which can be taken back; super-admin.conf, which needs none, makes it. */
 async function asAdmin(run: Run, work: (api: Api) => Promise<void>): Promise<void> {
   const { machine, flags, plan } = run;
   const patience = durationMs(plan.node.timeouts.kubernetesAPICall);
-  if (!run.isAdmin && !machine.isDry && !flags.changed("kubeconfig") && machine.has(SUPER_ADMIN))
-    await Api.with(machine, SUPER_ADMIN, patience, (api) =>
-      api.put(clusterBinding("kubeadm:cluster-admins", "cluster-admin", groups("kubeadm:cluster-admins"))),
-    );
+  if (!run.isAdmin && !machine.isDry && flags.string("kubeconfig") === ADMIN_CONFIG)
+    await wrapped("could not bootstrap the admin user in file admin.conf", ensureAdminBinding(machine, patience));
   run.isAdmin = true;
   await Api.with(machine, flags.string("kubeconfig"), patience, work);
 }

@@ -4,7 +4,16 @@ import { isIP } from "node:net";
 import { Authority, type CertificateRequest, newPrivateKey, newRsaKey, type PrivateKey } from "../../../ground/tls/authority.ts";
 import type { Subject } from "../../../ground/tls/requests.ts";
 import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
-import { type ClusterConfiguration, clusterServer, durationMs, KUBERNETES_FOLDER, localServer, type Plan, serviceAddress } from "../configuration.ts";
+import {
+  CLUSTER_ADMINS,
+  type ClusterConfiguration,
+  clusterServer,
+  durationMs,
+  KUBERNETES_FOLDER,
+  localServer,
+  type Plan,
+  serviceAddress,
+} from "../configuration.ts";
 import { KubeadmError, type Machine } from "../machine.ts";
 
 export interface Certificate {
@@ -28,7 +37,6 @@ export interface Kubeconfig {
   readonly server: (plan: Plan) => string;
 }
 
-const ADMINS = "kubeadm:cluster-admins";
 const BACKDATE_MS = 300_000;
 const DAY_MS = 86_400_000;
 
@@ -60,7 +68,7 @@ export const CERTIFICATES: readonly Certificate[] = [
       ...[serviceAddress(cluster, 1), node.address, ...(cluster.controlPlaneEndpoint?.split(":", 1) ?? []), ...(cluster.apiServer.certSANs ?? [])],
     ],
   },
-  client("apiserver-kubelet-client", "ca", "certificate for the API server to connect to kubelet", is("kube-apiserver-kubelet-client", ADMINS)),
+  client("apiserver-kubelet-client", "ca", "certificate for the API server to connect to kubelet", is("kube-apiserver-kubelet-client", CLUSTER_ADMINS)),
   { name: "front-proxy-ca", file: "front-proxy-ca", title: "self-signed CA for the front proxy", subject: is("front-proxy-ca") },
   client("front-proxy-client", "front-proxy-ca", "certificate for the front proxy client", is("front-proxy-client")),
   { name: "etcd-ca", file: "etcd/ca", title: "self-signed CA for etcd", subject: is("etcd-ca") },
@@ -75,7 +83,7 @@ const local = ({ node }: Plan): string => localServer(node);
 
 /** The parts that are led by a lease ask the API server beside them: they may be no newer than it, and the others may be older. */
 export const KUBECONFIGS: readonly Kubeconfig[] = [
-  { name: "admin", title: embedded("admin to use and for kubeadm itself"), subject: is("kubernetes-admin", ADMINS), server: clusterServer },
+  { name: "admin", title: embedded("admin to use and for kubeadm itself"), subject: is("kubernetes-admin", CLUSTER_ADMINS), server: clusterServer },
   { name: "super-admin", title: embedded("super-admin"), subject: is("kubernetes-super-admin", "system:masters"), server: clusterServer },
   { name: "kubelet", title: embedded("kubelet"), subject: ({ node }) => is(`system:node:${node.name}`, "system:nodes")(), server: clusterServer },
   { name: "controller-manager", title: embedded("controller manager to use"), subject: is("system:kube-controller-manager"), server: local },
