@@ -5,7 +5,8 @@ import { checkKinds, evaluate } from "./checks/evaluate.ts";
 import type { Eyes } from "./checks/eyes.ts";
 import { type DrillFiles, readDrill } from "./format/read-drill.ts";
 import { draw, readVariables, substitute } from "./format/variables.ts";
-import { attemptOf, best, overviewCsv, overviewMarkdown } from "./progress.ts";
+import { overview } from "./overview.ts";
+import { attemptOf, best } from "./progress.ts";
 import { DangerWatch, type HostSight, type Sight } from "./run/dangers.ts";
 import { toHtml, toMarkdown } from "./run/debrief.ts";
 import { downtime } from "./run/availability.ts";
@@ -363,8 +364,8 @@ describe("the record of a learner", () => {
       { version: 1 as const, learner: "bob, jr", attempts: [] },
     ];
     expect(best(all[0]!, "a")).toMatchObject({ points: 90 });
-    expect(overviewCsv(all)).toContain("ada,a,2,yes,90,20,1,quorum-lost,1,61.0\n");
-    expect(overviewMarkdown(all, ["a", "b"])).toContain("| ada | 90 | 1 |\n| bob, jr |  | 0 |\n");
+    expect(overview(all, [], "csv")).toContain("ada,a,2,yes,90,20,1,quorum-lost,1,61.0\n");
+    expect(overview(all, ["a", "b"], "markdown")).toContain("| ada | 90 | 1 |\n| bob, jr |  | 0 |\n");
   });
 });
 

@@ -1,6 +1,7 @@
-/** What a learner has done so far, in one file of the user's data folder; and a teacher's overview over the files of many. */
+/** What a learner has done so far, in one file of the user's data directory. */
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { decodeText } from "../ground/platform/decode-text.ts";
 import { lockFileNow } from "../ground/platform/node/file-lock.ts";
 import { laterFormat } from "../lab/contract/later-format.ts";
 import type { Report } from "./run/report.ts";
@@ -16,7 +17,7 @@ export interface Attempt {
   readonly dangers: readonly string[];
   /** acknowledged writes lost; -1: not known or no workload */
   readonly lost: number;
-  /** longest time without service, ms; -1: no workload */
+  /** longest outage, ms; -1: not measured */
   readonly outageMs: number;
 }
 
@@ -41,18 +42,33 @@ export class ProgressError extends Error {
 
 /** @throws ProgressError */
 export function readProgress(file: string, learner: string): Progress {
-  const text = existsSync(file) ? readFileSync(file, "utf8") : "";
+  const text = existsSync(file) ? decodeText(readFileSync(file)) : "";
   return text === "" ? { version: 1, learner, attempts: [] } : parseProgress(text, file);
 }
 
-/** @param name of the file, for what is said when it is no record. @throws ProgressError */
+/** A file that a learner has handed in: one record, or several as an overview saves them. @throws ProgressError */
+export function readRecords(file: string): Progress[] {
+  if (!existsSync(file)) throw new ProgressError(file, "does not exist");
+  const text = decodeText(readFileSync(file));
+  if (text.trim() === "") throw new ProgressError(file, "is empty");
+  return [jsonOf(text, file)].flat().map((value: unknown) => progressOf(value, file));
+}
+
+/** @param name of the file, for the error message. @throws ProgressError */
 export function parseProgress(text: string, name: string): Progress {
-  let value: unknown;
+  return progressOf(jsonOf(text, name), name);
+}
+
+function jsonOf(text: string, name: string): unknown {
   try {
-    value = JSON.parse(text);
+    return JSON.parse(text);
   } catch (error) {
-    throw new ProgressError(name, `is no record of drills: ${error instanceof Error ? error.message : String(error)}`);
+    // the message quotes the file, which may come from someone else
+    throw new ProgressError(name, `is no record of drills: ${(error as Error).message.replace(/\p{Cc}/gu, " ")}`);
   }
+}
+
+function progressOf(value: unknown, name: string): Progress {
   const { version, learner, attempts } = (value ?? {}) as Partial<Progress>;
   const later = laterFormat(version, VERSION);
   if (later !== "") throw new ProgressError(name, later);
@@ -118,49 +134,4 @@ export function attemptOf(report: Report): Attempt {
 /** The best attempt at a drill: most points, then least time; undefined: never tried. */
 export function best(progress: Progress, drill: string): Attempt | undefined {
   return progress.attempts.filter((one) => one.drill === drill).sort((a, b) => b.points - a.points || a.seconds - b.seconds)[0];
-}
-
-/** One line a learner and drill, as CSV. */
-export function overviewCsv(all: readonly Progress[]): string {
-  const head = "learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s";
-  // what comes from other people is no formula of a spreadsheet
-  const quote = (text: string): string => {
-    const plain = /^[=+\-@\t\r]/.test(text) ? `'${text}` : text;
-    return /[",\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
-  };
-  const rows = all.flatMap((progress) =>
-    [...new Set(progress.attempts.map((one) => one.drill))].sort().map((drill) => {
-      const tries = progress.attempts.filter((one) => one.drill === drill);
-      const top = best(progress, drill)!;
-      const dangers = [...new Set(tries.flatMap((one) => one.dangers))].join(" ");
-      return [
-        progress.learner,
-        drill,
-        tries.length,
-        tries.some((one) => one.passed) ? "yes" : "no",
-        top.points,
-        top.seconds,
-        top.hints,
-        dangers,
-        top.lost < 0 ? "" : top.lost,
-        top.outageMs < 0 ? "" : (top.outageMs / 1000).toFixed(1),
-      ]
-        .map((cell) => quote(String(cell)))
-        .join(",");
-    }),
-  );
-  return `${[head, ...rows].join("\n")}\n`;
-}
-
-/** The same for people: learners down, drills across, best points in the cells. */
-export function overviewMarkdown(all: readonly Progress[], drills: readonly string[]): string {
-  const used = drills.filter((drill) => all.some((progress) => best(progress, drill) !== undefined));
-  const out = ["# Drills: an overview", "", `| learner | ${used.join(" | ")} | passed |`, `|---|${used.map(() => "---:|").join("")}---:|`];
-  for (const progress of all) {
-    const cells = used.map((drill) => best(progress, drill)).map((one) => (one === undefined ? "" : `${one.points}${one.passed ? "" : " (open)"}`));
-    out.push(
-      `| ${progress.learner.replace(/[|\n\r]/g, " ")} | ${cells.join(" | ")} | ${used.filter((drill) => progress.attempts.some((one) => one.drill === drill && one.passed)).length} |`,
-    );
-  }
-  return `${out.join("\n")}\n`;
 }

@@ -1,7 +1,9 @@
 /** The words about drills. Apart from `text`, because the first picture of a cluster needs none of them. */
-import type { DrillLine, DrillSummary, SetupStep } from "../../core/lab/contract/drills.ts";
+import type { DrillLine, DrillService, DrillSummary, SetupStep } from "../../core/lab/contract/drills.ts";
 import { count } from "../derive/format.ts";
 import { plural } from "./wording.ts";
+
+const SERVICES: Readonly<Record<DrillService, string>> = { etcd: "etcd", kubernetes: "Kubernetes API" };
 
 export const drillsText = {
   title: "Drills",
@@ -67,8 +69,8 @@ export const drillsText = {
     `${plural(one.hosts, "host")}${one.members === one.hosts ? "" : one.members === 0 ? ", none with a cluster yet" : `, ${one.members} of them in the cluster`}`,
   checksOf: (n: number) => plural(n, "check"),
   hintsOf: (n: number) => (n === 0 ? "no hints" : plural(n, "hint")),
-  workload: "A workload writes while you work: what is lost and how long nothing could be written is measured.",
-  noWorkload: "No workload writes: there is nothing to lose but the task.",
+  workload: "A workload writes while you work. Lost writes and downtime are measured.",
+  noWorkload: "This drill has no write workload.",
   about: (minutes: number) => `about ${plural(minutes, "minute")}`,
   best: (points: number, time: string, attempts: number) => `Best: ${points} points in ${time}, of ${plural(attempts, "attempt")}`,
   notTried: "Not tried yet",
@@ -147,16 +149,17 @@ export const drillsText = {
 
   figures: {
     label: "How it stands",
-    down: "without service, and counting",
-    downLongest: "without service at the longest",
-    served: "never without service",
+    down: (service: DrillService) => `${SERVICES[service]} down, and counting`,
+    downLongest: (service: DrillService) => `longest ${SERVICES[service]} outage`,
+    served: (service: DrillService) => `${SERVICES[service]} downtime`,
     writes: (n: number) => `${n === 1 ? "write" : "writes"} acknowledged`,
     commands: (dangers: number) => `commands, ${dangers === 0 ? "none dangerous" : plural(dangers, "dangerous act")}`,
     hints: (n: number) => (n === 1 ? "hint taken" : "hints taken"),
     noWorkload: "no workload in this drill",
     brief: (commands: number, dangers: number) => `${plural(commands, "command")}, ${dangers === 0 ? "none dangerous" : plural(dangers, "dangerous act")}`,
-    briefDown: (time: string) => `without service for ${time}`,
-    briefWas: (time: string) => `longest outage ${time}`,
+    briefDown: (service: DrillService, time: string) => `${SERVICES[service]} down for ${time}`,
+    briefWas: (service: DrillService, time: string) => `longest ${SERVICES[service]} outage ${time}`,
+    briefServed: (service: DrillService) => `no ${SERVICES[service]} downtime`,
   },
 
   debrief: {
@@ -170,12 +173,17 @@ export const drillsText = {
     rpoNone: "Nothing that was acknowledged is lost. That is the promise of a quorum, and what a recovery point objective of zero means.",
     rpoSome:
       "Each of them was acknowledged to a client, so somebody believes that it is there. The recovery point objective says how many of these a recovery may cost: those since the last snapshot, when one is all that is left.",
+    rpoExpected:
+      "This loss is expected in this drill and costs no points. A recovery keeps only what its snapshot or surviving member had; the recovery point objective (RPO) limits how much may be missing.",
     rpoUnknown: "It is not known: no member could be asked when the drill ended.",
-    rtoWords: "without service at the longest",
-    rtoNone: "Writes were acknowledged all the time, but for what a client's retry hides.",
-    rtoSome: (total: string, n: number) =>
-      `From the last acknowledged write to the next one; ${plural(n, "outage")}, ${total} in all. The recovery time objective says how long this may take: finding out, deciding and mending all count.`,
-    noWorkload: "No workload wrote in this drill, so there is nothing to lose and no outage to measure.",
+    rtoWords: (service: DrillService) => `longest ${SERVICES[service]} outage`,
+    rtoNone: {
+      etcd: "Every write was acknowledged, some perhaps after a retry at another member.",
+      kubernetes: "An API server was ready at every probe (two a second).",
+    } satisfies Record<DrillService, string>,
+    rtoSome: (service: DrillService, total: string, n: number) =>
+      `${plural(n, "outage")}, ${total} in total, ${service === "etcd" ? "from the last acknowledged write to the next" : "in which clients could not reach a ready API server"}. The recovery time objective (RTO) limits this time, including diagnosis and repair.`,
+    noWorkload: "This drill has no write workload, so lost writes and downtime are not measured.",
     lost: "Lost, by name",
     more: (n: number) => `and ${count(n)} more`,
     account: "How the points came to be",
@@ -195,7 +203,8 @@ export const drillsText = {
     all: "All",
     mine: "What you did",
     text: "What it was about",
-    ways: "Ways that tempt, and what they cost",
+    ways: "Common mistakes",
+    misconception: "Misconception:",
     links: "To read on",
     again: "Again, same seed",
     anew: "Again, other seed",

@@ -187,7 +187,9 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)("drills in Chromi
     await page.getByTestId("drill-finish").click();
     await page.getByText("Passed, 100 of 100 points").waitFor();
     await page.getByTestId("view-drills").click();
-    await page.getByTestId("debrief").getByText("No workload wrote in this drill").waitFor();
+    await page.getByTestId("debrief").getByText("longest Kubernetes API outage").waitFor();
+    expect(await page.getByTestId("debrief").getByRole("heading", { name: "RPO" }).count()).toBe(0);
+    await page.getByTestId("debrief").getByText("Misconception: to do nothing").waitFor();
     await page.getByTestId("drill-leave").click();
     await page.getByTestId("drill-leave-go").click();
     await page.getByTestId("drill-one-scale").getByText("100 points").waitFor();

@@ -6,7 +6,8 @@ import { CommandError } from "../../lab/contract/host.ts";
 import type { DrillCommands, DrillFile } from "../../lab/contract/drills.ts";
 import type { DrillsDoor, DrillsHost, Lab } from "../../lab/index.ts";
 import type { DrillLibrary } from "../format/library.ts";
-import { overviewCsv, overviewMarkdown, parseProgress, type Progress, ProgressError, readProgress } from "../progress.ts";
+import { overview } from "../overview.ts";
+import { parseProgress, type Progress, ProgressError, readProgress } from "../progress.ts";
 import { toHtml, toMarkdown } from "../run/debrief.ts";
 import { type DrillLabOptions, DrillSeat, type Prepare } from "./seat.ts";
 import { brokenSummary, summaryOf } from "./views.ts";
@@ -202,8 +203,7 @@ export class DrillsDesk implements DrillsHost {
         throw error;
       }
     }
-    const text =
-      format === "json" ? `${JSON.stringify(all, null, 1)}\n` : format === "csv" ? overviewCsv(all) : overviewMarkdown(all, this.options.library.names());
+    const text = overview(all, this.options.library.names(), format);
     return { name: `drills-overview.${ENDINGS[format]}`, type: TYPES[format], text };
   }
 

@@ -1,6 +1,7 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { DrillLibrary } from "./library.ts";
 
@@ -41,6 +42,40 @@ describe("a drill's folder from somebody else", () => {
     writeFileSync(file("drill.md"), "");
     truncateSync(file("drill.md"), 8 * 1024 ** 3);
     expect(problem()).toContain("has more than 1048576 bytes");
+  });
+  const builtIn = new DrillLibrary(fileURLToPath(new URL("../../../resources/drills", import.meta.url)));
+  const copyOfFirstKey = (change: (text: string, name: string) => string | Buffer = (text) => text): void => {
+    cpSync(join(builtIn.folder, "first-key"), file(""), { recursive: true });
+    for (const name of readdirSync(file(""))) writeFileSync(file(name), change(readFileSync(file(name), "utf8"), name));
+  };
+
+  it.each<[string, (text: string) => string | Buffer]>([
+    ["a byte order mark", (text) => `\uFEFF${text}`],
+    ["UTF-16 and CRLF", (text) => Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`, "utf16le")],
+    ["CR line ends", (text) => text.replaceAll("\n", "\r")],
+    ["spaces behind the front matter's dashes", (text) => text.replace(/^---$/gm, "--- ")],
+  ])("is the same drill with %s", (_, change) => {
+    copyOfFirstKey(change);
+    expect(library.read("a", 1)).toEqual({ ...builtIn.read("first-key", 1), name: "a" });
+  });
+  it("may have a colon in its title", () => {
+    copyOfFirstKey((text) => text.replace(/^title: .*/m, 'title: Step 1: the "first" key'));
+    expect(library.read("a", 1).title).toBe('Step 1: the "first" key');
+  });
+  it("gets one error for front matter or checks that cannot be parsed", () => {
+    copyOfFirstKey((text) => text.replace(/^level: .*/m, "level: [1"));
+    expect(library.lint("a").map(({ file: name }) => name)).toEqual(["drill.md"]);
+    copyOfFirstKey((text, name) => (name === "checks.yaml" ? "" : text));
+    expect(library.lint("a")).toEqual([{ file: "checks.yaml", line: 1, message: "is a list of checks" }]);
+  });
+  it("is read beside what tools leave behind, and beside an invalid drill", () => {
+    copyOfFirstKey();
+    for (const name of [".git", "__MACOSX"]) mkdirSync(join(library.folder, name));
+    symlinkSync("nowhere", join(library.folder, "link"));
+    for (const name of ["Thumbs.db", "drill.md~", "._drill.md", "#drill.md#"]) writeFileSync(file(name), "\0");
+    const { drills, invalid } = library.readAll();
+    expect(drills.map(({ name }) => name)).toEqual(["a"]);
+    expect(invalid.map(({ name }) => name)).toEqual(["b"]);
   });
   it("says nothing to a terminal but text", () => {
     writeFileSync(file("drill.md"), "---\ntitle: \u001b]0;gone\u0007\n---\n");

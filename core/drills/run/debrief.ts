@@ -1,5 +1,6 @@
 /** The debrief of a drill as a page: Markdown, or HTML that needs nothing else. Pure. JSON is the report itself. */
 import { SERVICE_NAMES } from "./availability.ts";
+import { escapeHtml, htmlPage } from "./html.ts";
 import type { Report, TimelineLine } from "./report.ts";
 
 /** "+01:23.4" after the start. */
@@ -94,19 +95,17 @@ export function toMarkdown(report: Report): string {
   return out.join("\n");
 }
 
-const escape = (text: string): string => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
-
 /** Paragraphs, `code` and bare links of the small Markdown that drills are written in. */
 function prose(text: string): string {
   const inline = (line: string): string =>
-    escape(line)
+    escapeHtml(line)
       .replace(/`([^`]+)`/g, "<code>$1</code>")
       .replace(/\*\*([^*]+)\*\*/g, "<b>$1</b>")
       .replace(/https?:\/\/[^\s)&]+/g, '<a href="$&">$&</a>');
   return text
     .split(/\n{2,}/)
     .map((part) => {
-      if (part.startsWith("```")) return `<pre>${escape(part.replace(/^```.*\n?|\n?```$/g, ""))}</pre>`;
+      if (part.startsWith("```")) return `<pre>${escapeHtml(part.replace(/^```.*\n?|\n?```$/g, ""))}</pre>`;
       if (/^[-*] /.test(part))
         return `<ul>${part
           .split(/^[-*] /m)
@@ -118,43 +117,35 @@ function prose(text: string): string {
     .join("\n");
 }
 
-const STYLE = `:root{color-scheme:light dark}body{font:15px/1.5 system-ui,sans-serif;max-width:56rem;margin:2rem auto;padding:0 1rem}
-h1{font-size:1.5rem}h2{font-size:1.1rem;margin-top:2rem}table{border-collapse:collapse}td,th{padding:.2rem 1rem .2rem 0;text-align:left;vertical-align:top;font-variant-numeric:tabular-nums}
-code,pre,.line{font-family:ui-monospace,monospace;font-size:13px}pre{overflow:auto}.line td{padding:.1rem .8rem .1rem 0;white-space:pre-wrap;overflow-wrap:anywhere}.danger{font-weight:700}`;
-
 export function toHtml(report: Report): string {
   const check = report.checks
-    .map((one) => `<tr><td>${one.passed ? "✓ green" : "○ open"}</td><td>${escape(one.name)}</td><td>${escape(one.reason)}</td></tr>`)
+    .map((one) => `<tr><td>${one.passed ? "✓ green" : "○ open"}</td><td>${escapeHtml(one.name)}</td><td>${escapeHtml(one.reason)}</td></tr>`)
     .join("\n");
   const timeline = report.timeline
     .map(
       (one) =>
-        `<tr class="line ${one.kind}"><td>${offset(one.at, report.startedAt)}</td><td>${one.kind}</td><td>${escape(one.host)}</td><td>${escape(one.text)}</td></tr>`,
+        `<tr class="line ${one.kind}"><td>${offset(one.at, report.startedAt)}</td><td>${one.kind}</td><td>${escapeHtml(one.host)}</td><td>${escapeHtml(one.text)}</td></tr>`,
     )
     .join("\n");
   const dangers = report.dangers
-    .map((one) => `<li><b>${escape(one.text)}.</b> ${one.counts ? "" : "It belongs to this task. "}${escape(one.words)}</li>`)
+    .map((one) => `<li><b>${escapeHtml(one.text)}.</b> ${one.counts ? "" : "It belongs to this task. "}${escapeHtml(one.words)}</li>`)
     .join("");
   const lost = report.rpo === undefined ? "" : lostNames(report.rpo.names, report.rpo.lost);
   const faults = faultRows(report)
-    .map((row) => `<tr>${row.map((cell) => `<td>${escape(cell)}</td>`).join("")}</tr>`)
+    .map((row) => `<tr>${row.map((cell) => `<td>${escapeHtml(cell)}</td>`).join("")}</tr>`)
     .join("");
-  return `<!doctype html>
-<html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escape(report.title)}</title><style>${STYLE}</style>
-<h1>${escape(report.title)}</h1>
-<table>${rows(report)
-    .map(([name, value]) => `<tr><th>${escape(name)}</th><td>${escape(value)}</td></tr>`)
+  const body = `<table>${rows(report)
+    .map(([name, value]) => `<tr><th>${escapeHtml(name)}</th><td>${escapeHtml(value)}</td></tr>`)
     .join("")}</table>
-<ul>${report.account.map((line) => `<li>${escape(line)}</li>`).join("")}</ul>
-<h2>Checks</h2><table>${check}</table>${lost === "" ? "" : `<p>${escape(lost)}</p>`}
+<ul>${report.account.map((line) => `<li>${escapeHtml(line)}</li>`).join("")}</ul>
+<h2>Checks</h2><table>${check}</table>${lost === "" ? "" : `<p>${escapeHtml(lost)}</p>`}
 ${faults === "" ? "" : `<h2>Faults</h2><table><tr>${FAULT_HEAD.map((name) => `<th>${name}</th>`).join("")}</tr>${faults}</table>`}
 ${dangers === "" ? "" : `<h2>Dangerous acts</h2><ul>${dangers}</ul>`}
 <h2>What happened</h2><table>${timeline}</table>
 <h2>Debrief</h2>
 ${prose(report.debrief)}
-<h2>Common mistakes</h2><ul>${report.wrongWays.map((way) => `<li>Misconception: <q>${escape(way.title)}.</q> ${escape(way.costs)}</li>`).join("")}</ul>
+<h2>Common mistakes</h2><ul>${report.wrongWays.map((way) => `<li>Misconception: <q>${escapeHtml(way.title)}.</q> ${escapeHtml(way.costs)}</li>`).join("")}</ul>
 <h2>Further reading</h2>
-${prose(report.links.map((link) => `- ${link}`).join("\n"))}
-</html>
-`;
+${prose(report.links.map((link) => `- ${link}`).join("\n"))}`;
+  return htmlPage(report.title, body);
 }

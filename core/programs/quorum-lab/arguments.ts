@@ -52,7 +52,7 @@ export interface DrillArguments {
   readonly solution: string | undefined;
   readonly seed: number | undefined;
   readonly json: boolean;
-  /** a page of the debrief, .md, .html or .json by its name; of an overview .md, .csv or .json */
+  /** a page of the debrief, .md, .html or .json by its name; of an overview also .csv */
   readonly report: string | undefined;
 }
 

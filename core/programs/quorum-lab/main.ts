@@ -17,6 +17,12 @@ for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   });
 }
 
+// When the reader of the output is gone (`| head`), stop quietly, but in order: a lab may be running.
+process.stdout.on("error", (error: NodeJS.ErrnoException) => {
+  if (error.code !== "EPIPE") throw error;
+  stop.abort("SIGTERM");
+});
+
 async function run(): Promise<number> {
   const args = readArguments(process.argv.slice(2));
   switch (args.command) {

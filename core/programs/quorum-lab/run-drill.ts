@@ -2,7 +2,7 @@
 import { randomInt } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
-import { join } from "node:path";
+import { extname, join } from "node:path";
 import {
   best,
   DrillFormatError,
@@ -11,11 +11,11 @@ import {
   type DrillRunOptions,
   DrillSetupError,
   keepAttempt,
-  overviewCsv,
-  overviewMarkdown,
+  overview,
   problemLine,
   ProgressError,
   readProgress,
+  readRecords,
   type Report,
   SOLUTION_NAME,
   solutionOf,
@@ -24,6 +24,7 @@ import {
   toMarkdown,
 } from "../../drills/index.ts";
 import { spawnNodeMember } from "../../lab/index.ts";
+import { decodeText } from "../../ground/platform/decode-text.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import { withInstalledPrograms } from "../../hosts/shell/programs.ts";
 import { CapturingTerminal, type ShellTerminal } from "../../hosts/shell/terminal.ts";
@@ -64,10 +65,10 @@ function perform(args: DrillArguments, version: string, signal: AbortSignal): Pr
       return 0;
     }
     case "progress":
-      process.stdout.write(args.json ? `${JSON.stringify(progress(), null, 1)}\n` : overviewMarkdown([progress()], library.names()));
+      process.stdout.write(args.json ? `${JSON.stringify(progress(), null, 1)}\n` : overview([progress()], library.names(), "markdown"));
       return 0;
     case "overview":
-      return overview(library, args);
+      return writeOverview(library, args);
     case "run":
       return run(library, args, version, signal);
   }
@@ -77,10 +78,11 @@ const progress = () => readProgress(drillsRecord(), userInfo().username);
 
 function list(library: DrillLibrary, json: boolean): number {
   const known = progress();
-  const drills = library
-    .names()
-    .map((name) => library.read(name, 1))
-    .sort((a, b) => a.level - b.level || a.minutes - b.minutes || (a.name < b.name ? -1 : 1));
+  const { drills, invalid } = library.readAll();
+  for (const { name, problem } of invalid) process.stderr.write(`${name} is not listed, because it is invalid:\n${problem}\n`);
+  // the list is incomplete
+  const code = invalid.length === 0 ? 0 : 1;
+  drills.sort((a, b) => a.level - b.level || a.minutes - b.minutes || (a.name < b.name ? -1 : 1));
   if (json) {
     process.stdout.write(
       `${JSON.stringify(
@@ -98,7 +100,7 @@ function list(library: DrillLibrary, json: boolean): number {
         1,
       )}\n`,
     );
-    return 0;
+    return code;
   }
   const width = Math.max(...drills.map((drill) => drill.name.length), 4);
   for (const drill of drills) {
@@ -107,7 +109,7 @@ function list(library: DrillLibrary, json: boolean): number {
       `${drill.name.padEnd(width)}  level ${drill.level}  ${String(drill.minutes).padStart(3)} min  ${drill.flavour.padEnd(7)}  ${drill.title}${top === undefined ? "" : ` (${top.passed ? "passed" : "open"}, ${top.points} points)`}\n`,
     );
   }
-  return 0;
+  return code;
 }
 
 function lint(library: DrillLibrary, names: readonly string[]): number {
@@ -124,18 +126,16 @@ function lint(library: DrillLibrary, names: readonly string[]): number {
   return count === 0 ? 0 : 1;
 }
 
-function overview(library: DrillLibrary, args: DrillArguments): number {
-  const all = args.names.map((file) => readProgress(file, file));
-  const name = args.report ?? "";
-  const text =
-    args.json || name.endsWith(".json")
-      ? `${JSON.stringify(all, null, 1)}\n`
-      : name.endsWith(".csv")
-        ? overviewCsv(all)
-        : overviewMarkdown(all, library.names());
+function writeOverview(library: DrillLibrary, args: DrillArguments): number {
+  const text = overview(args.names.flatMap(readRecords), library.names(), args.json ? "json" : formatOf(args.report ?? ""));
   if (args.report === undefined) process.stdout.write(text);
   else writeFileSync(args.report, text);
   return 0;
+}
+
+function formatOf(file: string): "markdown" | "csv" | "html" | "json" {
+  const extension = extname(file).toLowerCase();
+  return extension === ".csv" ? "csv" : extension === ".json" ? "json" : /^\.html?$/.test(extension) ? "html" : "markdown";
 }
 
 async function run(library: DrillLibrary, args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
@@ -175,14 +175,17 @@ export async function withDrill<T>(
 }
 
 function page(report: Report, file: string): string {
-  return file.endsWith(".html") ? toHtml(report) : file.endsWith(".json") ? `${JSON.stringify(report, null, 1)}\n` : toMarkdown(report);
+  const format = formatOf(file);
+  return format === "html" ? toHtml(report) : format === "json" ? `${JSON.stringify(report, null, 1)}\n` : toMarkdown(report);
 }
 
 /** A solution of the drill by its name, a file, or standard input. */
 export async function byScript(drill: DrillRun, args: Pick<DrillArguments, "solution" | "json">, signal: AbortSignal): Promise<Report | undefined> {
   const { solution } = args;
   const known = solution !== undefined && SOLUTION_NAME.test(solution);
-  const script = known ? solutionOf(drill.drill, solution).script : readFileSync(solution === undefined || solution === "-" ? 0 : solution, "utf8");
+  const script = known
+    ? solutionOf(drill.drill, solution).script
+    : decodeText(readFileSync(solution === undefined || solution === "-" ? 0 : solution)).replaceAll("\r\n", "\n");
   const quiet = new CapturingTerminal();
   const terminal: ShellTerminal = args.json
     ? quiet

@@ -43,22 +43,22 @@
       <button class="btn quiet" disabled={!lab.online} data-testid="export-{format}" onclick={() => void saveReport(format)}>{t.formats[format]}</button>
     {/each}
   </div>
-  {#if rpo === null || rto === null}<p class="muted">{t.noWorkload}</p>
+  {#if rto === null}<p class="muted">{t.noWorkload}</p>
   {:else}
     <div class="two">
-      <div>
-        <h3>{t.rpo}</h3>
-        <p><b>{rpo.known ? count(rpo.lost) : "?"}</b> {t.rpoWords(rpo.lost, rpo.acknowledged)}</p>
-        <p class="small muted">{rpo.known ? (rpo.lost === 0 ? t.rpoNone : t.rpoSome) : t.rpoUnknown}</p>
-        {#if rpo.names.length > 0}<p class="small">
-            {t.lost}: <span class="mono">{rpo.names.slice(0, 20).join(", ")}</span>
-            {rpo.lost > 20 ? t.more(rpo.lost - 20) : ""}
-          </p>{/if}
-      </div>
+      {#if rpo !== null}<div>
+          <h3>{t.rpo}</h3>
+          <p><b>{rpo.known ? count(rpo.lost) : "?"}</b> {t.rpoWords(rpo.lost, rpo.acknowledged)}</p>
+          <p class="small muted">{rpo.known ? (rpo.lost === 0 ? t.rpoNone : rpo.expected ? t.rpoExpected : t.rpoSome) : t.rpoUnknown}</p>
+          {#if rpo.names.length > 0}<p class="small">
+              {t.lost}: <span class="mono">{rpo.names.slice(0, 20).join(", ")}</span>
+              {rpo.lost > 20 ? t.more(rpo.lost - 20) : ""}
+            </p>{/if}
+        </div>{/if}
       <div>
         <h3>{t.rto}</h3>
-        <p><b>{milliseconds(rto.longestMs)}</b> {t.rtoWords}</p>
-        <p class="small muted">{rto.outages.length === 0 ? t.rtoNone : t.rtoSome(milliseconds(rto.totalMs), rto.outages.length)}</p>
+        <p><b>{milliseconds(rto.longestMs)}</b> {t.rtoWords(rto.service)}</p>
+        <p class="small muted">{rto.outages.length === 0 ? t.rtoNone[rto.service] : t.rtoSome(rto.service, milliseconds(rto.totalMs), rto.outages.length)}</p>
       </div>
     </div>
   {/if}
@@ -97,7 +97,7 @@
   {#if report.wrongWays.length > 0}
     <h3>{t.ways}</h3>
     <ul class="dots">
-      {#each report.wrongWays as way, at (at)}<li><b>{way.title}.</b> {way.costs}</li>{/each}
+      {#each report.wrongWays as way, at (at)}<li><b>{t.misconception}</b> <q>{way.title}.</q> {way.costs}</li>{/each}
     </ul>
   {/if}
   <h3>{t.timeline} <span class="small faint">{t.lines(report.timeline.length)}</span></h3>
@@ -179,8 +179,5 @@
   .danger .what,
   .outage .what {
     color: var(--bad);
-  }
-  .check .what {
-    color: var(--good);
   }
 </style>

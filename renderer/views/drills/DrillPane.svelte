@@ -83,11 +83,11 @@
       <!-- the view of drills has them large, above the cluster -->
       {#if preferences.get("view") !== "drills"}<p class="small muted">
           {f.brief(drill.figures.commands, drill.figures.dangers)}{#if drill.writes}; {count(drill.figures.acknowledged)}
-            {f.writes(drill.figures.acknowledged)}; {drill.figures.downSince === null
+            {f.writes(drill.figures.acknowledged)}{/if}{#if drill.service !== null}; {drill.figures.downSince === null
               ? drill.figures.longestMs > 0
-                ? f.briefWas(span(drill.figures.longestMs))
-                : f.served
-              : f.briefDown(span(screen.now - drill.figures.downSince))}{/if}
+                ? f.briefWas(drill.service, span(drill.figures.longestMs))
+                : f.briefServed(drill.service)
+              : f.briefDown(drill.service, span(screen.now - drill.figures.downSince))}{/if}
         </p>{/if}
     </div>
     <footer>

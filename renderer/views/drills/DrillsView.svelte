@@ -48,10 +48,14 @@
     <div class="figures" role="group" aria-label={f.label} data-testid="drill-figures">
       {#if drill.writes}
         <div><b>{count(drill.figures.acknowledged)}</b><span class="small muted">{f.writes(drill.figures.acknowledged)}</span></div>
+      {/if}
+      {#if drill.service !== null}
         <div>
           <b class:bad={drill.figures.downSince !== null}>
             {span(drill.figures.downSince === null ? drill.figures.longestMs : screen.now - drill.figures.downSince)}
-          </b><span class="small muted">{drill.figures.downSince !== null ? f.down : drill.figures.longestMs > 0 ? f.downLongest : f.served}</span>
+          </b><span class="small muted">
+            {(drill.figures.downSince !== null ? f.down : drill.figures.longestMs > 0 ? f.downLongest : f.served)(drill.service)}
+          </span>
         </div>
       {/if}
       <div><b>{drill.figures.commands}</b><span class="small muted">{f.commands(drill.figures.dangers)}</span></div>

@@ -1,0 +1,58 @@
+/** `quorum-lab drill` with the files that teachers and learners really have, and what its report says of a Kubernetes drill. */
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import type { Report } from "../../core/drills/index.ts";
+import { library, program } from "./judge.ts";
+
+describe.skipIf(!existsSync(program))("quorum-lab drill (npm run build)", { timeout: 300_000 }, () => {
+  let directory: string;
+  beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), "quorum-drill-cli-"))));
+  afterEach(() => rmSync(directory, { recursive: true, force: true }));
+  const drill = (...args: string[]) => spawnSync(process.execPath, [program, "drill", ...args], { cwd: directory, encoding: "utf8", timeout: 280_000 });
+
+  it("lists the valid drills of a directory, and names the invalid one", () => {
+    cpSync(join(library.folder, "first-key"), join(directory, "mine"), { recursive: true });
+    for (const name of ["draft", ".git"]) mkdirSync(join(directory, name));
+    const { stdout, stderr, status } = drill("list", "--drills", directory);
+    expect(stdout).toMatch(/^mine +level 1 .*\n$/);
+    expect(stderr).toBe("draft is not listed, because it is invalid:\ndraft/drill.md: is missing\n");
+    expect(status).toBe(1);
+  });
+
+  it("writes an overview in the format of the file's extension, and refuses a mistyped record", () => {
+    const attempt = { drill: "first-key", seed: 1, at: 1, seconds: 2, passed: true, points: 100, hints: 0, dangers: [], lost: -1, outageMs: -1 };
+    writeFileSync(join(directory, "ada.json"), JSON.stringify({ version: 1, learner: "ada", attempts: [attempt] }));
+    for (const [file, start] of Object.entries({ "r.html": "<!doctype html>", "R.CSV": "learner,drill,", "r.Json": "[", "r.md": "# Drills" })) {
+      expect(drill("overview", "ada.json", "--report", file).status).toBe(0);
+      expect(readFileSync(join(directory, file), "utf8").slice(0, start.length)).toBe(start);
+    }
+    expect(drill("overview", "typo.json")).toMatchObject({ status: 1, stdout: "", stderr: "typo.json does not exist\n" });
+  });
+
+  it("exits quietly when the reader of its output is gone", async () => {
+    const child = spawn(process.execPath, [program, "drill", "lint"], { stdio: ["ignore", "pipe", "pipe"] });
+    child.stdout.destroy();
+    const [stderr] = await Promise.all([text(child.stderr), once(child, "close")]);
+    expect({ stderr, code: child.exitCode }).toEqual({ stderr: "", code: 0 });
+  });
+
+  it("measures downtime at the Kubernetes API, and lists a command before its effects", () => {
+    const solution = [
+      "\uFEFFsleep 2",
+      "sed -i s/--authorization-modes/--authorization-mode/ /etc/kubernetes/manifests/kube-apiserver.yaml; until kubectl get --raw /readyz; do sleep 0.3; done",
+    ];
+    writeFileSync(join(directory, "fix.sh"), `${solution.join("\r\n")}\r\n`);
+    const { stdout } = drill("run", "apiserver-down", "--seed", "88291", "--solution", "fix.sh", "--json");
+    const report = JSON.parse(stdout.trim().split("\n").at(-1)!) as Report;
+    expect(report).toMatchObject({ passed: true, points: 100, rto: { service: "kubernetes" } });
+    expect(report.rto!.longestMs).toBeGreaterThan(2000);
+    const position = (part: string): number => report.timeline.findIndex((line) => line.text.includes(part));
+    expect(position("sed -i")).toBeGreaterThan(position("the Kubernetes API is unavailable"));
+    expect(position("the Kubernetes API is available again")).toBeGreaterThan(position("sed -i"));
+  });
+});
