@@ -149,7 +149,7 @@ export const drillsText = {
 
   figures: {
     label: "How it stands",
-    down: (service: DrillService) => `${SERVICES[service]} down, and counting`,
+    down: (service: DrillService) => `${SERVICES[service]} is down`,
     downLongest: (service: DrillService) => `longest ${SERVICES[service]} outage`,
     served: (service: DrillService) => `${SERVICES[service]} downtime`,
     writes: (n: number) => `${n === 1 ? "write" : "writes"} acknowledged`,
