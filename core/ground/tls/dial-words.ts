@@ -1,4 +1,6 @@
 /** What goes wrong with a request before it has an answer, in the words of Go's net, tls and x509 packages. */
+import { alertNumber, isPlainTextAnswer } from "./openssl-alerts.ts";
+import { tlsErrorText } from "./tls-words.ts";
 
 const UNKNOWN_AUTHORITY = new Set([
   "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
@@ -34,7 +36,6 @@ export function dialWords(
       ? `${x509}cannot validate certificate for ${host} because it doesn't contain any IP SANs`
       : `${x509}certificate is valid for ${names.join(", ")}, not ${host}`;
   }
-  if (code === "EPROTO" && error.message.includes("wrong version number")) return "http: server gave HTTP response to HTTPS client";
-  const alert = /alert ([a-z ]+)/i.exec(error.message);
-  return alert === null ? error.message : `remote error: tls: ${alert[1]!.trim().toLowerCase()}`;
+  if (code === "EPROTO" && isPlainTextAnswer(error)) return "http: server gave HTTP response to HTTPS client";
+  return alertNumber(error) === undefined ? error.message : tlsErrorText(error)!;
 }

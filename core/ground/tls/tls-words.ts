@@ -1,5 +1,6 @@
 /** What failed in TLS, in Go's words, because tools and people search for those (crypto/tls alert.go, crypto/x509). */
 import type { X509Certificate } from "node:crypto";
+import { alertNumber } from "./openssl-alerts.ts";
 
 /** Alerts by number. */
 const alerts: Readonly<Record<number, string>> = {
@@ -50,8 +51,8 @@ const errors: Readonly<Record<string, string>> = {
 
 /** An error of node:tls or its socket as Go would say it; undefined where it is none of TLS. */
 export function tlsErrorText(error: NodeJS.ErrnoException): string | undefined {
-  const number = /SSL alert number (\d+)/.exec(error.message)?.[1];
-  if (number !== undefined) return `remote error: tls: ${alerts[Number(number)] ?? `alert(${number})`}`;
+  const number = alertNumber(error);
+  if (number !== undefined) return `remote error: tls: ${alerts[number] ?? `alert(${number})`}`;
   const { code = "" } = error;
   if (code === "ECONNRESET" && !error.message.includes("TLS") && !error.message.includes("socket hang up")) return undefined;
   return errors[code] ?? (code.startsWith("ERR_SSL_") ? `tls: ${code.slice("ERR_SSL_".length).toLowerCase().replaceAll("_", " ")}` : undefined);

@@ -9,6 +9,7 @@ import { readFileSync } from "../../ground/platform/rights/fs.ts";
 import { fileError } from "../../ground/platform/system-words.ts";
 import { PURPOSE, SELF_SIGNED, chainProblem, peerChain, presentedChain } from "../../ground/tls/chain-problem.ts";
 import { hostTime } from "../host-time.ts";
+import { isPlainTextAnswer, opensslAlert } from "../../ground/tls/openssl-alerts.ts";
 
 const CODES: Readonly<Record<string, string>> = {
   "": "0 (ok)",
@@ -47,7 +48,7 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
   });
   const problem = await new Promise<string | undefined>((resolve) => {
     socket.once("secureConnect", () => resolve(undefined));
-    socket.once("error", (error: NodeJS.ErrnoException) => resolve(error.code === "ECONNREFUSED" ? "connect:errno=111" : error.message));
+    socket.once("error", (error: NodeJS.ErrnoException) => resolve(errorLine(error)));
     io.signal.addEventListener("abort", () => socket.destroy(new Error("interrupted")), { once: true });
   });
   if (problem !== undefined) {
@@ -58,6 +59,12 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
     String(socket.authorizationError) === SELF_SIGNED ? SELF_SIGNED : (chainProblem(peerChain(socket, ca, PURPOSE.server), hostTime(io))?.code ?? "");
   io.stdout.write(`CONNECTED(00000003)\n${report(socket, verdict, options.has("showcerts"))}`);
   return exchange(socket, io);
+}
+
+function errorLine(error: NodeJS.ErrnoException): string {
+  if (error.code === "ECONNREFUSED") return "connect:errno=111";
+  if (isPlainTextAnswer(error)) return "error:0A00010B:SSL routines:ssl3_get_record:wrong version number";
+  return opensslAlert(error)?.line ?? error.message;
 }
 
 function report(socket: TLSSocket, code: string, all: boolean): string {
@@ -84,8 +91,7 @@ async function exchange(socket: TLSSocket, io: ProgramIo): Promise<number> {
   const ended = new Promise<void>((resolve) => {
     socket.on("data", (data: Buffer) => io.stdout.write(data));
     socket.on("error", (error) => {
-      const alert = /alert ([a-z ]+)/.exec(error.message)?.[1];
-      io.stderr.write(alert === undefined ? `${error.message}\n` : `error:0A000412:SSL routines:ssl3_read_bytes:sslv3 alert ${alert}\n`);
+      io.stderr.write(`${errorLine(error)}\n`);
       code = 1;
     });
     socket.once("close", () => resolve());

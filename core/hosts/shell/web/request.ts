@@ -9,6 +9,7 @@ import type { AddressBook } from "../../../ground/platform/address-book.ts";
 import { readFileSync } from "../../../ground/platform/rights/fs.ts";
 import { SELF_SIGNED } from "../../../ground/tls/chain-problem.ts";
 import { HttpsAgent } from "../../../ground/tls/https-agent.ts";
+import { opensslAlert } from "../../../ground/tls/openssl-alerts.ts";
 
 export const CURL_VERSION = "8.14.1";
 
@@ -138,7 +139,7 @@ function failure(error: NodeJS.ErrnoException, host: string, port: number): WebE
   if (VERIFY[code] !== undefined) return new WebError(60, `SSL certificate problem: ${VERIFY[code]}`);
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") return new WebError(60, `SSL: no alternative certificate subject name matches target host name '${host}'`);
   if (/^(ERR_SSL|EPROTO)/.test(code)) {
-    const alert = /alert ([a-z ]+)/.exec(error.message)?.[1];
+    const alert = opensslAlert(error)?.name;
     return alert === undefined
       ? new WebError(35, "TLS connect error: error:0A00010B:SSL routines::wrong version number")
       : new WebError(56, `OpenSSL SSL_read: ssl/tls alert ${alert}, errno 0`);
