@@ -6,6 +6,7 @@
   import { keys, lab, preferences, screen } from "../state/app.ts";
   import type { Selection } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
+  import { explainSafety } from "../views/log/entry-safety.ts";
   import { fateOf, storeKeyOf } from "../views/log/lanes.ts";
   import PanelHead from "./PanelHead.svelte";
   import RequestWay from "./RequestWay.svelte";
@@ -14,14 +15,6 @@
   const t = text.log;
   const fate = $derived(lab.state === null ? null : fateOf(lab.state, selection.host, selection.index, selection.entry));
   const entry = $derived(fate?.entry ?? null);
-
-  const why = $derived.by(() => {
-    if (fate === null || entry === null) return "";
-    if (fate.state === "committed") return t.safe;
-    if (fate.state === "overwritten") return t.lost;
-    if (fate.durableAt.length < fate.majority) return t.notYet(fate.durableAt.length, fate.majority);
-    return entry.term < lab.term ? t.oldTerm(entry.term, lab.term) : t.unheard;
-  });
 
   function showKey(key: string): void {
     preferences.set("view", "keys");
@@ -52,7 +45,7 @@
   </dl>
   {#if storeKeyOf(entry) !== ""}<button class="btn" data-testid="entry-to-key" onclick={() => showKey(entry.key)}>{t.toKey}</button>{/if}
   <h3>{fate.state === "committed" ? t.whySafe : t.whyNotYet}</h3>
-  <p class="muted small" data-testid="entry-why">{why}</p>
+  <p class="muted small" data-testid="entry-why">{explainSafety(fate, lab.term)}</p>
   <RequestWay index={entry.index} term={entry.term} />
 {/if}
 

@@ -105,8 +105,9 @@ export const viewsText = {
     refused: "It was refused.",
     refusals: {
       MsgAppResp: "Refused: its log has no such entry before these. The leader goes back and sends earlier ones.",
-      MsgVoteResp: "Refused: its vote of this term is given, or its own log goes further.",
-      MsgPreVoteResp: "Refused: it hears from a leader, or its own log or term goes further.",
+      MsgVoteResp: "Refused: it has already voted in this term, or its own log is more up to date (a later last term, or the same last term and more entries).",
+      MsgPreVoteResp:
+        "Refused: it has already reached that term, or its own log is more up to date (a later last term, or the same last term and more entries).",
     } as Readonly<Record<string, string>>,
   },
   mail: {
@@ -160,14 +161,17 @@ export const viewsText = {
     toKey: "Show this key",
     whySafe: "Why it is safe",
     whyNotYet: "Why it is not safe yet",
-    safe: "A majority has it on disk and the leader has counted them. Whoever leads next must hold it, because each vote of a majority asks for a log at least this long.",
+    safe: "It is committed: a leader has replicated it, or a later entry of its own term, to a majority. Every future leader has it, because a member votes only for a candidate whose log is at least as up to date as its own: the later last term wins, and only with equal last terms the longer log.",
     notYet: (n: number, majority: number) =>
       `It is on disk at ${n} of the ${majority} members that a majority takes. Until it is committed, a new leader may overwrite it.`,
+    learnersNotCounted: "Learners do not count toward a majority.",
     unheard: "A majority has it on disk, and the leader has not heard so yet.",
     oldTerm: (term: number, now: number) =>
       `A majority has it on disk, and it may still be overwritten: it is of term ${term}, and in term ${now} a leader counts only the copies of its own entries. It is safe as soon as one of those after it is committed.`,
     overwrote: (term: number) => `; an entry of term ${term} stood here and was overwritten`,
-    lost: "A leader of a later term overwrote it. It was never committed, so nobody was told that it was done.",
+    lost: "A leader of a later term overwrote it. It was never committed, so no client was told that it succeeded.",
+    lostHere: (hosts: readonly string[]) =>
+      `A leader of a later term overwrote it on this member. It is not committed, but it is still on disk at ${hosts.join(", ")}, so a future leader may yet commit it.`,
     gone: "No member shows this entry any more: it is older than what the window keeps.",
     list: (host: string) => `Entries of ${host}`,
     columns: { index: "index", kind: "kind", key: "key", size: "size", holders: "on disk at", seen: "seen" },

@@ -86,6 +86,8 @@ export interface Fate {
   readonly state: CellState;
   /** hosts that have this very entry (index and term) on disk */
   readonly durableAt: readonly string[];
+  /** how many of those hosts vote: a learner's copy does not count toward a majority */
+  readonly votingCopies: number;
   readonly majority: number;
 }
 
@@ -95,15 +97,19 @@ export function fateOf(state: LabState, host: string, index: number, remembered:
   const there = own === undefined ? undefined : entryAt(own.entries, index);
   const lost = own?.overwritten.findLast((entry) => entry.index === index && (remembered === null || entry.term === remembered.term));
   const entry = remembered ?? there ?? lost ?? null;
-  const voters = state.members.filter((member) => member.raft?.role !== "learner");
+  const voters = state.members.filter((member) => member.spare !== true && member.raft?.role !== "learner");
   const majority = Math.floor(voters.length / 2) + 1;
-  if (entry === null) return { entry: null, state: "pending", durableAt: [], majority };
+  const unknown: Fate = { entry: null, state: "pending", durableAt: [], votingCopies: 0, majority };
+  if (entry === null) return unknown;
   const durableAt = state.logs.filter((log) => log.durableIndex >= index && entryAt(log.entries, index)?.term === entry.term).map((log) => log.host);
   const committed = state.members.some((member) => {
     const log = state.logs.find((one) => one.host === member.host);
     return log !== undefined && commitOf(member) >= index && entryAt(log.entries, index)?.term === entry.term;
   });
-  if (committed) return { entry, state: "committed", durableAt, majority };
-  if (there?.term !== entry.term && lost !== undefined) return { entry, state: "overwritten", durableAt, majority };
-  return { entry, state: durableAt.length > 0 ? "durable" : "pending", durableAt, majority };
+  const copies = { entry, durableAt, votingCopies: voters.filter(({ host: voter }) => durableAt.includes(voter)).length, majority };
+  if (committed) return { ...copies, state: "committed" };
+  if (there?.term !== entry.term && lost !== undefined) return { ...copies, state: "overwritten" };
+  // it was compacted, or has left the part of the log that is shown: the missing copies say nothing about its safety
+  if (durableAt.length === 0 && index < (own?.entries[0]?.index ?? 0)) return unknown;
+  return { ...copies, state: durableAt.length > 0 ? "durable" : "pending" };
 }
