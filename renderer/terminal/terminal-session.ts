@@ -7,8 +7,10 @@ import { SearchAddon } from "@xterm/addon-search";
 import { Unicode11Addon } from "@xterm/addon-unicode11";
 import { Terminal } from "@xterm/xterm";
 import type { IBufferCell, ILink } from "@xterm/xterm";
+import { inputParts, PASTE_CHARS_MAX } from "../../core/lab/contract/terminal-input.ts";
 import type { LabStore } from "../state/lab.svelte.ts";
 import { text } from "../text/index.ts";
+import { onInsertedText } from "./inserted-text.ts";
 import type { LinkDesk } from "./link-desk.ts";
 import { linksIn } from "./links-in-line.ts";
 import type { NamedThing } from "./links-in-line.ts";
@@ -17,7 +19,6 @@ import { monospace, resolveColour, xtermTheme } from "./xterm-theme.ts";
 const DIM = "\x1b[90m";
 const OFF = "\x1b[0m";
 const EARLY_BYTES_MAX = 262_144;
-const TYPED_MAX = 4096;
 
 export interface SessionKeys {
   /** true: the key is the window's, not the shell's */
@@ -78,6 +79,7 @@ export class TerminalSession {
       this.#xterm.open(this.element);
       this.#xterm.textarea?.setAttribute("aria-label", text.terminal.pane(this.host));
       this.#xterm.textarea?.setAttribute("data-testid", `terminal-input-${this.host}`);
+      onInsertedText(this.#xterm.textarea!, (data) => this.#xterm.input(data));
       this.#opened = true;
     }
     const observer = new ResizeObserver(() => this.fit());
@@ -104,7 +106,7 @@ export class TerminalSession {
     if (this.#state === "open") this.#input(words);
     else {
       // a shell that is still to come gets it as its first input
-      this.#typed = (this.#typed + words).slice(0, TYPED_MAX);
+      this.#typed += words;
       if (this.#state === "closed") void this.connect();
     }
   }
@@ -254,8 +256,9 @@ export class TerminalSession {
   }
 
   #input(data: string): void {
-    if (this.#state === "open") this.#tell("terminal.input", { id: this.#id, data });
-    else if (this.#state === "opening") this.#typed = (this.#typed + data).slice(0, TYPED_MAX);
+    if (this.#typed.length + data.length > PASTE_CHARS_MAX) this.#note(text.terminal.pasteTooLarge(PASTE_CHARS_MAX));
+    else if (this.#state === "open") for (const part of inputParts(data)) this.#tell("terminal.input", { id: this.#id, data: part });
+    else if (this.#state === "opening") this.#typed += data;
     else if (data.includes("\r")) void this.connect();
   }
 

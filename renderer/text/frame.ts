@@ -278,6 +278,7 @@ export const frameText = {
     tab: (host: string, state: string) => `${host}, ${state}`,
     pane: (host: string) => `Terminal of ${host}`,
     ended: (code: number) => `The shell ended with code ${code}. Press Enter for a new one.`,
+    pasteTooLarge: (max: number) => `Nothing was pasted: the terminal accepts at most ${count(max)} characters at a time.`,
     fresh: "The earlier shell ended with its host; this is a new one.",
     failed: (why: string) => `No shell: ${why} Press Enter to try again.`,
     offline: "Not connected. The shell comes back with the lab.",

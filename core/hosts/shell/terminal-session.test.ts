@@ -1,5 +1,7 @@
 import { afterEach, describe, expect, it } from "vitest";
 import type { Program } from "../../programs/program.ts";
+import { INPUT_CHARS_MAX, inputParts } from "../../lab/contract/terminal-input.ts";
+import { Screen } from "./testing/screen.ts";
 import { runLines, type SmallWorld, smallWorld } from "./testing/small-world.ts";
 import { TerminalSession } from "./terminal-session.ts";
 
@@ -57,6 +59,44 @@ describe("a terminal", () => {
     session.write("echo one\recho two\r");
     await expect.poll(plain).toMatch(/one\n[^]*two\n[^]*# $/);
   });
+  it("shows lines that were typed during a command once as typed and once at their prompt", async () => {
+    let finish: ((code: number) => void) | undefined;
+    const { session, plain, ansi } = open({ etcdctl: () => new Promise((resolve) => (finish = resolve)) });
+    session.write("etcdctl watch a\r");
+    await expect.poll(() => finish).toBeDefined();
+    for (const key of "echo one\r\recho two\recho three\recho fo") session.write(key);
+    finish!(0);
+    await expect.poll(plain).toMatch(/# echo fo$/);
+    const screen = new Screen(80);
+    screen.write(ansi());
+    const typed = ["echo one", "", "echo two", "echo three"];
+    const run = [`${PROMPT}echo one`, "one", PROMPT, `${PROMPT}echo two`, "two", `${PROMPT}echo three`, "three", `${PROMPT}echo fo`];
+    expect(screen.text().split("\n")).toEqual([`${PROMPT}etcdctl watch a`, ...typed, ...run]);
+  });
+  it("keeps the order of many lines that arrive at once, and mixes none into the output", async () => {
+    const { session, plain } = open();
+    const numbers = Array.from({ length: 50 }, (_, at) => at);
+    session.write(numbers.map((number) => `echo ${number}\r`).join(""));
+    await expect.poll(plain).toMatch(/\n49\n.*# $/);
+    expect(plain().match(/^(?!root@).+$/gm)).toEqual(numbers.map(String));
+  });
+  it("gives a program all of a paste of several parts, and the Ctrl-D after it", async () => {
+    const { session, plain, world } = open();
+    const text = `${"x".repeat(INPUT_CHARS_MAX - 1)}🙂\r${`${"y".repeat(99)}\r`.repeat(15_000)}`;
+    session.write("cat > /tmp/big\r");
+    await expect.poll(plain).toMatch(/big\n$/);
+    const parts = inputParts(`${text}\x04`);
+    expect(parts.map((part) => part.length <= INPUT_CHARS_MAX && Buffer.from(part).toString() === part)).toEqual(Array<boolean>(7).fill(true));
+    for (const part of parts) session.write(part);
+    await expect.poll(() => plain().slice(-PROMPT.length), { timeout: 60_000 }).toBe(PROMPT);
+    expect((await runLines(world, "wc -c < /tmp/big")).out).toBe(`${Buffer.byteLength(text)}\n`);
+  }, 70_000);
+  it("takes a bracketed paste of several parts at the prompt", async () => {
+    const { session, plain } = open();
+    const text = `é${`\t${"z".repeat(98)}\r`.repeat(3000)}`;
+    for (const part of inputParts(`\x1b[200~wc -c <<EOF\r${text}EOF\x1b[201~\r`)) session.write(part);
+    await expect.poll(() => plain().slice(-40), { timeout: 60_000 }).toContain(`\n${Buffer.byteLength(text)}\n`);
+  }, 70_000);
   it("tells what comes nearest to a name that no command has, but not in scripts", async () => {
     const { session, plain } = open();
     session.write("netcat m2 2379; etcdclt get a | cat; bash -c podman; zzzzzz; echo end\r");

@@ -1,5 +1,6 @@
 /** A shell at a terminal: what a user types goes in by `write`, what the terminal shows comes out by `onOutput`. */
 import { StringDecoder } from "node:string_decoder";
+import { addAll } from "../../ground/platform/long-lists.ts";
 import { TerminalPace } from "./terminal-pace.ts";
 import { Completer } from "./completion.ts";
 import { History } from "./editor/history.ts";
@@ -44,14 +45,17 @@ export class TerminalSession {
   private closed = false;
   /** whether the last character out was a line break */
   private atLineStart = true;
-  /** keys are taken one after the other, and those typed while a key is worked on wait */
-  private queue: Promise<void> = Promise.resolve();
+  /** keys that arrived at the prompt and wait for the line editor, which takes one at a time */
+  private readonly queued: Key[] = [];
+  private editing = false;
+  /** the echo of the keys that are being given to a program: a paste is echoed in one piece */
+  private echo = "";
 
   constructor(private readonly options: TerminalSessionOptions) {
     this.columns = Math.max(10, options.columns);
     this.rows = Math.max(2, options.rows);
     this.history = options.history ?? new History();
-    this.input = new TypedInput((text) => this.raw(text));
+    this.input = new TypedInput((text) => (this.echo += text));
     const terminal: ShellTerminal = {
       isTerminal: true,
       input: this.input,
@@ -86,10 +90,13 @@ export class TerminalSession {
       this.lent.type(data);
       return;
     }
-    for (const key of this.keys.decode(data)) {
-      // while a program runs, its keys must not wait behind the line that started it
-      if (this.running !== undefined) this.pressRunning(key);
-      else this.queue = this.queue.then(() => this.press(key));
+    const keys = this.keys.decode(data);
+    if (this.running === undefined) {
+      addAll(this.queued, keys);
+      void this.edit();
+    } else {
+      for (const key of keys) this.pressRunning(key);
+      this.flushEcho();
     }
   }
 
@@ -119,12 +126,22 @@ export class TerminalSession {
     }
   }
 
-  private async press(key: Key): Promise<void> {
-    if (this.closed) return;
-    if (this.running !== undefined) {
-      this.pressRunning(key);
-      return;
+  /** Gives the line editor what was typed ahead, then the queued keys, until a line starts a program. */
+  private async edit(): Promise<void> {
+    if (this.editing) return;
+    this.editing = true;
+    try {
+      while (this.running === undefined && !this.closed) {
+        const ahead = this.input.takeLine();
+        if (ahead === "" && this.queued.length === 0) return;
+        for (const key of ahead === "" ? this.queued.splice(0, 1) : new KeyDecoder().decode(ahead)) await this.press(key);
+      }
+    } finally {
+      this.editing = false;
     }
+  }
+
+  private async press(key: Key): Promise<void> {
     const outcome = await this.editor.press(key);
     if (outcome === undefined) return;
     switch (outcome.type) {
@@ -143,14 +160,21 @@ export class TerminalSession {
 
   private pressRunning(key: Key): void {
     if (key.type === "key" && key.name === "interrupt") {
+      this.flushEcho();
       this.raw("^C");
       this.atLineStart = false;
       this.input.clear();
       this.running?.abort("SIGINT");
     } else if (key.type === "key" && key.name === "suspend") {
+      this.flushEcho();
       this.print("^Z");
       this.session.state?.jobs.foreground?.kill("SIGTSTP");
     } else this.input.press(key);
+  }
+
+  private flushEcho(): void {
+    this.raw(this.echo);
+    this.echo = "";
   }
 
   private run(line: string): void {
@@ -165,6 +189,11 @@ export class TerminalSession {
         this.done();
       },
     );
+    // The program may read keys that arrived with its line. They are not echoed: the prompt shows those that it leaves.
+    for (const key of this.queued.splice(0)) {
+      this.pressRunning(key);
+      this.echo = "";
+    }
   }
 
   private done(): void {
@@ -177,10 +206,9 @@ export class TerminalSession {
       return;
     }
     for (const line of this.session.jobNews()) this.print(`${line}\n`);
-    const ahead = this.input.takeRest();
+    this.input.setEcho(true);
     this.prompt();
-    // what was typed while the program ran and did not take it belongs to the prompt
-    if (ahead !== "") this.write(ahead.replaceAll("\n", "\r"));
+    void this.edit();
   }
 
   private prompt(): void {

@@ -13,6 +13,7 @@ import { PART_NAMES } from "./parts.ts";
 import type { CommandName, Commands } from "./protocol.ts";
 import { amount, anyText, bad, base64, host, id, integer, key, KEY_CHARS_MAX, list, oneOf, onHost, record, revision, truth } from "./shapes.ts";
 import { SKEW_MS_MAX, SLOWDOWN_MAX } from "./state.ts";
+import { INPUT_CHARS_MAX } from "./terminal-input.ts";
 
 /** One frame from a window, in bytes of JSON. A value of etcd's default limit (1.5 MiB) fits as base64. */
 export const WINDOW_FRAME_BYTES_MAX = 4 * 1024 * 1024;
@@ -20,7 +21,6 @@ export const WINDOW_FRAME_BYTES_MAX = 4 * 1024 * 1024;
 const VALUE_CHARS_MAX = 3 * 1024 * 1024;
 const LETTERS_MAX = 4096;
 const SETTINGS_CHARS_MAX = 64 * 1024;
-const INPUT_CHARS_MAX = 256 * 1024;
 const columns = integer(2, 1000);
 const rows = integer(1, 1000);
 

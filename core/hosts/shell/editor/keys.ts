@@ -1,4 +1,5 @@
 /** Keys from what a terminal sends: characters, control characters, escape sequences, bracketed paste. */
+import { PASTE_CHARS_MAX } from "../../../lab/contract/terminal-input.ts";
 
 export type Key =
   | { readonly type: "text"; readonly text: string }
@@ -93,8 +94,6 @@ const SEQUENCES: Readonly<Record<string, KeyName>> = {
 
 const PASTE_START = "\x1b[200~";
 const PASTE_END = "\x1b[201~";
-/** Most of one paste; the rest is dropped. */
-const PASTE_CHARS_MAX = 256 * 1024;
 
 /** Keeps what is incomplete for the next call. */
 export class KeyDecoder {

@@ -2,16 +2,23 @@
  * What a running program reads at a terminal: lines, echoed as they are typed, with backspace and Ctrl-U, handed over at
  * Enter; Ctrl-D at the start of a line ends the input.
  */
+import { PASTE_CHARS_MAX } from "../../../lab/contract/terminal-input.ts";
 import type { ShellInput } from "../terminal.ts";
 import type { Key } from "./keys.ts";
 import { cellWidth, graphemes } from "./width.ts";
 
-const WAITING_BYTES_MAX = 1024 * 1024;
+/** Holds the largest paste: a UTF-16 code unit takes at most three bytes. */
+const WAITING_BYTES_MAX = 3 * PASTE_CHARS_MAX;
+const OVERFLOW = "lab: too much unread input; further lines are dropped\r\n";
 
 export class TypedInput implements ShellInput {
   readonly isTerminal = true;
   private line = "";
-  private readonly ready: (Buffer | undefined)[] = [];
+  /** unread lines, oldest first; undefined is Ctrl-D */
+  private ready: (Buffer | undefined)[] = [];
+  /** how many of them have been read: `shift` on a long array copies it */
+  private taken = 0;
+  private overflowed = false;
   private waiting: ((chunk: Buffer | undefined) => void) | undefined;
   private size = 0;
   private visible = true;
@@ -24,11 +31,7 @@ export class TypedInput implements ShellInput {
   }
 
   read(signal: AbortSignal): Promise<Buffer | undefined> {
-    if (this.ready.length > 0) {
-      const chunk = this.ready.shift();
-      this.size -= chunk?.length ?? 0;
-      return Promise.resolve(chunk);
-    }
+    if (this.taken < this.ready.length) return Promise.resolve(this.take());
     return new Promise((resolve, reject) => {
       const onAbort = (): void => {
         this.waiting = undefined;
@@ -82,22 +85,34 @@ export class TypedInput implements ShellInput {
     }
   }
 
-  /** What was typed ahead is left for the prompt to take. */
-  takeRest(): string {
-    const rest =
-      this.ready
-        .filter((chunk) => chunk !== undefined)
-        .map((chunk) => chunk.toString())
-        .join("") + this.line;
-    this.clear();
-    return rest;
+  /** The next line that no program has read, for the prompt; the last one may be unfinished. "" when there is none. */
+  takeLine(): string {
+    while (this.taken < this.ready.length) {
+      const chunk = this.take();
+      if (chunk !== undefined) return chunk.toString();
+    }
+    const { line } = this;
+    this.line = "";
+    return line;
   }
 
   clear(): void {
     this.visible = true;
     this.line = "";
-    this.ready.length = 0;
+    this.forgetLines();
+  }
+
+  private take(): Buffer | undefined {
+    const chunk = this.ready[this.taken++];
+    if (this.taken === this.ready.length) this.forgetLines();
+    return chunk;
+  }
+
+  private forgetLines(): void {
+    this.ready = [];
+    this.taken = 0;
     this.size = 0;
+    this.overflowed = false;
   }
 
   private echo(text: string): void {
@@ -116,7 +131,11 @@ export class TypedInput implements ShellInput {
       this.waiting(chunk);
       return;
     }
-    if (this.size > WAITING_BYTES_MAX) return;
+    if (chunk !== undefined && this.size > WAITING_BYTES_MAX) {
+      if (!this.overflowed) this.show(OVERFLOW);
+      this.overflowed = true;
+      return;
+    }
     this.size += chunk?.length ?? 0;
     this.ready.push(chunk);
   }

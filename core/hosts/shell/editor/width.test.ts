@@ -2,7 +2,7 @@
 import { Unicode11Addon } from "@xterm/addon-unicode11";
 import type { Terminal } from "@xterm/xterm";
 import { expect, it } from "vitest";
-import { textWidth } from "./width.ts";
+import { graphemes, textWidth } from "./width.ts";
 
 /** What the addon hands to a terminal. */
 interface Widths {
@@ -23,3 +23,8 @@ it.each(["etcdctl get a", "Grüße", "✅ done", "☕", "世界", "한국어", "
     expect(textWidth(text)).toBe([...text].reduce((sum, character) => sum + widths.wcwidth(character.codePointAt(0)!), 0));
   },
 );
+
+it("a long text has the same graphemes as its parts", () => {
+  const parts = Array.from({ length: 400 }, () => ["👩‍👩‍👧", "e\u0301", "🇩🇪", "a", "👍🏽"]).flat();
+  expect(graphemes(parts.join(""))).toEqual(parts);
+});

@@ -4,10 +4,26 @@ import { eastAsianWidth } from "get-east-asian-width";
 /** made when it is first needed: it reads tables that a plain line does without */
 let segmenter: Intl.Segmenter | undefined;
 
+/** The segmenter's time grows with the square of a text's length, so a large paste is segmented in pieces. */
+const SEGMENTED_CHARS = 256;
+
 /** What one cursor key moves over. */
 export function graphemes(text: string): string[] {
+  const found: string[] = [];
+  let unfinished = "";
+  for (let at = 0; at < text.length;) {
+    const end = at + SEGMENTED_CHARS + ((text.codePointAt(at + SEGMENTED_CHARS - 1) ?? 0) > 0xff_ff ? 1 : 0);
+    found.push(...segments(unfinished + text.slice(at, end)));
+    at = end;
+    // the last one may continue in the next piece
+    unfinished = at < text.length ? found.pop()! : "";
+  }
+  return found;
+}
+
+function segments(text: string): string[] {
   // most lines are plain, and then this is what segmenting would give
-  if (/^[\x20-\x7e\n]*$/.test(text)) return [...text];
+  if (/^[\x20-\x7e\t\n]*$/.test(text)) return [...text];
   segmenter ??= new Intl.Segmenter(undefined, { granularity: "grapheme" });
   return Array.from(segmenter.segment(text), (part) => part.segment);
 }
