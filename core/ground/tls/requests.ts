@@ -1,9 +1,10 @@
 /** Requests for certificates as Kubernetes has them: PEM, with a name and groups for a subject. */
 import { attributeName, attributeType, derName, readName } from "./distinguished-name.ts";
 import { DerError } from "./der.ts";
-import { pem } from "./self-signed.ts";
+import { generalName, pem } from "./self-signed.ts";
 import { type ReadRequest, readRequest, signerOf, signRequest } from "./signed.ts";
 import type { KeyObject } from "node:crypto";
+import { alternativeNames } from "./extensions.ts";
 
 export interface Subject {
   /** CN */
@@ -22,11 +23,10 @@ export function subjectOf(subject: Buffer): Subject {
   return { name: values("CN")[0] ?? "", organizations: values("O") };
 }
 
-export function requestPem(subject: Subject, own: { readonly key: KeyObject; readonly publicKey: KeyObject }): string {
-  return pem(
-    "CERTIFICATE REQUEST",
-    signRequest({ subject: subjectName(subject), publicKey: own.publicKey, extensions: [], attributes: [] }, signerOf(own.key)),
-  );
+/** @param hosts its subject alternative names */
+export function requestPem(subject: Subject, own: { readonly key: KeyObject; readonly publicKey: KeyObject }, hosts: readonly string[] = []): string {
+  const extensions = hosts.length === 0 ? [] : [alternativeNames(hosts.map(generalName))];
+  return pem("CERTIFICATE REQUEST", signRequest({ subject: subjectName(subject), publicKey: own.publicKey, extensions, attributes: [] }, signerOf(own.key)));
 }
 
 /** @throws DerError, or node's error where its key is none */

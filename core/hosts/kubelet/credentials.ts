@@ -1,63 +1,79 @@
-/** Who a kubelet is to its API server. One that has only a bootstrap token makes a key, and asks the cluster to certify it (TLS bootstrap). */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname } from "node:path";
-import { newPrivateKey } from "../../ground/tls/authority.ts";
-import { requestPem } from "../../ground/tls/requests.ts";
-import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
+/**
+ * A kubelet's credentials for its API server (kubernetes pkg/kubelet/certificate/bootstrap). Where its kubeconfig has no usable client
+ * certificate, it requests one with the bootstrap kubeconfig (TLS bootstrap), and exits where it has none.
+ */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { certificatesIn } from "../../ground/tls/chain-problem.ts";
 import { type Access, KubeconfigError, kubeconfigText, readAccess } from "../../kubernetes/client/kubeconfig.ts";
-import { textAt } from "../../kubernetes/server/kube-object.ts";
 import { KUBELET_CLIENT } from "../../programs/kubeadm/files/kubelet.ts";
 import { StartProblem } from "../control-plane/flags.ts";
 import type { FileTree } from "../files/host-tree.ts";
+import type { KeyPair } from "./certificate-request.ts";
+import { expiredAt, loadPair, storePair } from "./certificate-store.ts";
+import type { Klog } from "./klog.ts";
 import type { KubeletSettings } from "./settings.ts";
 
-const REQUESTS = "/apis/certificates.k8s.io/v1/certificatesigningrequests";
-
-function keep(tree: FileTree, { cert = "", key = "" }: Pick<Access, "cert" | "key">): void {
-  mkdirSync(dirname(tree.real(KUBELET_CLIENT)), { recursive: true });
-  writeFileSync(tree.real(KUBELET_CLIENT), cert + key, { mode: 0o600 });
+export interface Credentials {
+  readonly access: Access;
+  /** they serve only to request a client certificate */
+  readonly isBootstrap: boolean;
 }
 
-/** @returns `isBootstrap` where it is still to ask for its certificate @throws StartProblem */
-export function credentialsOf(
-  { kubeconfig, bootstrapKubeconfig }: KubeletSettings,
-  tree: FileTree,
-): { readonly access: Access; readonly isBootstrap: boolean } {
-  const isBootstrap = bootstrapKubeconfig !== "" && !existsSync(tree.real(kubeconfig));
+const accessIn = (tree: FileTree, file: string): Access => readAccess(file, (path) => readFileSync(tree.real(path), "utf8"));
+
+/** Logs why a kubeconfig that exists cannot be used. */
+function usableAccess(file: string, tree: FileTree, now: number, log: Klog): Access | undefined {
+  if (!existsSync(tree.real(file))) return undefined;
+  const unusable = (line: number, why: string): undefined => void log.error(`bootstrap.go:${line}`, "Unhandled Error", why, { logger: "UnhandledError" });
+  let access: Access;
   try {
-    const access = readAccess(isBootstrap ? bootstrapKubeconfig : kubeconfig, (path) => readFileSync(tree.real(path), "utf8"));
-    if (access.cert !== undefined && !existsSync(tree.real(KUBELET_CLIENT))) keep(tree, access);
-    return { access, isBootstrap };
+    access = accessIn(tree, file);
   } catch (error) {
     if (!(error instanceof KubeconfigError)) throw error;
-    throw new StartProblem(`failed to run Kubelet: ${isBootstrap ? "unable to load bootstrap kubeconfig" : "invalid kubeconfig"}: ${error.message}`, {
+    return unusable(241, `unable to read existing bootstrap client config from ${file}: ${error.message}`);
+  }
+  if (certificatesIn(access.cert).length === 0)
+    return unusable(
+      256,
+      `unable to load TLS certificates from existing bootstrap client config read from ${file}: data does not contain any valid RSA or ECDSA certificates`,
+    );
+  const end = expiredAt(access.cert!, now)?.toISOString().slice(0, 19).replace("T", " ");
+  return end === undefined ? access : unusable(266, `part of the existing bootstrap client certificate in ${file} is expired: ${end} +0000 UTC`);
+}
+
+/** @param now the host's time of day @throws StartProblem */
+export function credentialsOf(
+  { kubeconfig, bootstrapKubeconfig }: Pick<KubeletSettings, "kubeconfig" | "bootstrapKubeconfig">,
+  tree: FileTree,
+  now: number,
+  log: Klog,
+): Credentials {
+  const canBootstrap = bootstrapKubeconfig !== "";
+  try {
+    const access = canBootstrap ? usableAccess(kubeconfig, tree, now, log) : accessIn(tree, kubeconfig);
+    if (access === undefined) return { access: accessIn(tree, bootstrapKubeconfig), isBootstrap: true };
+    const { cert, key = "" } = access;
+    // kubeadm init, and the documented repair of an expired certificate, embed one in the kubeconfig and then wait for this file
+    if (cert !== undefined && expiredAt(cert, now) === undefined && !isStored(tree, cert, now)) storePair(tree, KUBELET_CLIENT, { cert, key });
+    return { access, isBootstrap: false };
+  } catch (error) {
+    if (!(error instanceof KubeconfigError)) throw error;
+    throw new StartProblem(`failed to run Kubelet: ${canBootstrap ? "unable to load bootstrap kubeconfig" : "invalid kubeconfig"}: ${error.message}`, {
       cause: error,
     });
   }
 }
 
-export class Bootstrap {
-  private readonly own = newPrivateKey();
-  private request: string | undefined;
+/** The file is usable, or it is the one that the kubeconfig points to. */
+function isStored(tree: FileTree, cert: string, now: number): boolean {
+  return (
+    loadPair(tree, KUBELET_CLIENT, now) !== undefined || (existsSync(tree.real(KUBELET_CLIENT)) && readFileSync(tree.real(KUBELET_CLIENT), "utf8") === cert)
+  );
+}
 
-  constructor(
-    private readonly client: KubeClient,
-    private readonly node: string,
-  ) {}
-
-  /** Asks, or looks whether it has been answered. @returns undefined where nobody has signed yet @throws ApiError */
-  async step(tree: FileTree, kubeconfig: string): Promise<Access | undefined> {
-    const { client, own } = this;
-    const request = Buffer.from(requestPem({ name: `system:node:${this.node}`, organizations: ["system:nodes"] }, own)).toString("base64");
-    const spec = { request, signerName: "kubernetes.io/kube-apiserver-client-kubelet", usages: ["digital signature", "client auth"] };
-    const body = { apiVersion: "certificates.k8s.io/v1", kind: "CertificateSigningRequest", metadata: { generateName: "csr-" }, spec };
-    const found = this.request === undefined ? await client.call("POST", REQUESTS, { body }) : await client.find("GET", `${REQUESTS}/${this.request}`);
-    this.request = found?.metadata.name;
-    const cert = Buffer.from(textAt(found, "status.certificate"), "base64").toString();
-    if (cert === "") return undefined;
-    const { token: _, ...cluster } = client.access;
-    keep(tree, { cert, key: own.pem });
-    writeFileSync(tree.real(kubeconfig), kubeconfigText("default-cluster", "default-auth", cluster, KUBELET_CLIENT), { mode: 0o600 });
-    return { ...cluster, cert, key: own.pem };
-  }
+/** Stores the issued certificate, and writes a kubeconfig that points to it. @returns what that kubeconfig says */
+export function finishBootstrap(tree: FileTree, kubeconfig: string, { token: _, ...cluster }: Access, pair: KeyPair): Access {
+  storePair(tree, KUBELET_CLIENT, pair);
+  writeFileSync(tree.real(kubeconfig), kubeconfigText("default-cluster", "default-auth", cluster, KUBELET_CLIENT), { mode: 0o600 });
+  return { ...cluster, ...pair };
 }

@@ -1,12 +1,11 @@
 /**
  * What a kubelet serves to its API servers at port 10250 (kubernetes pkg/kubelet/server): the logs of its containers, streams to
  * them, and pages about itself.
- * It shows a certificate that it signed itself, as a kubelet of kubeadm does, and lets in who has one of the cluster's authority.
+ * It accepts clients with a certificate from the cluster's CA.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
-import { dirname } from "node:path";
 import { unescape } from "node:querystring";
 import type { Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
@@ -15,13 +14,13 @@ import type { HostAddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { ContainerDesk, ContainerLogLine } from "../shell/containers.ts";
 import type { ShellWorld } from "../shell/world.ts";
-import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Container, ContainerRuntime } from "./container-runtime.ts";
 import type { Klog } from "./klog.ts";
+import type { KeyPair } from "./certificate-request.ts";
 
 export interface KubeletServerOptions {
-  readonly node: string;
+  readonly pair: KeyPair;
   readonly address: string;
   /** authentication.x509.clientCAFile */
   readonly clientCa: string;
@@ -39,27 +38,7 @@ export interface KubeletServerOptions {
 }
 
 export const KUBELET_PORT = 10_250;
-const PKI = "/var/lib/kubelet/pki/kubelet";
-const DAYS = 365;
 const STREAMS = ["exec", "attach", "portForward"];
-
-/** Made once, where there is none. */
-function ownCertificate({ tree, node, address, hostTime }: KubeletServerOptions): { readonly cert: string; readonly key: string } {
-  const [certFile, keyFile] = [tree.real(`${PKI}.crt`), tree.real(`${PKI}.key`)];
-  if (!existsSync(certFile) || !existsSync(keyFile)) {
-    const now = new Date(hostTime());
-    const name = `${node}@${Math.floor(now.getTime() / 1000)}`;
-    const authority = Authority.make(name.replace("@", "-ca@"), now, DAYS);
-    const own = newPrivateKey();
-    mkdirSync(dirname(certFile), { recursive: true });
-    writeFileSync(
-      certFile,
-      authority.issue({ name, publicKey: own.publicKey, hosts: [node, address], usages: ["server"], ...validity(now, DAYS) }) + authority.certificate,
-    );
-    writeFileSync(keyFile, own.pem, { mode: 0o600 });
-  }
-  return { cert: readFileSync(certFile, "utf8"), key: readFileSync(keyFile, "utf8") };
-}
 
 /** The lines that a client asked for, of those that there are (kubelet's LogOptions). */
 export function wantedLines(lines: readonly ContainerLogLine[], query: URLSearchParams, now: number): readonly ContainerLogLine[] {
@@ -93,9 +72,8 @@ export class KubeletServer {
     const { address, book, clientCa, log, tree } = options;
     const ca = clientCa !== "" && existsSync(tree.real(clientCa)) ? readFileSync(tree.real(clientCa)) : undefined;
     this.authorities = ca;
-    this.server = createServer(
-      { ...ownCertificate(options), ...(ca === undefined ? {} : { ca }), requestCert: true, rejectUnauthorized: false },
-      (request, response) => this.answer(request, response),
+    this.server = createServer({ ...options.pair, ...(ca === undefined ? {} : { ca }), requestCert: true, rejectUnauthorized: false }, (request, response) =>
+      this.answer(request, response),
     );
     this.server.on("upgrade", (request, socket: Socket, head: Buffer) => void this.join(request, socket, head));
     this.server.on("error", (error) => log.error("server.go:245", "Failed to listen and serve", error.message));

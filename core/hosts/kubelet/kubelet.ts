@@ -9,9 +9,13 @@ import type { Access } from "../../kubernetes/client/kubeconfig.ts";
 import { Cluster } from "../../kubernetes/controllers/cluster.ts";
 import { OuterDoor } from "../../kubernetes/controllers/outer-door.ts";
 import { PretendedPods } from "../../kubernetes/controllers/pretended/pods.ts";
-import { ApiError } from "../../kubernetes/server/api-error.ts";
+import { rejectionOf } from "../../kubernetes/controllers/pretended/admission.ts";
 import { StartProblem } from "../control-plane/flags.ts";
-import { Bootstrap, credentialsOf } from "./credentials.ts";
+import { type KeyPair, requestCertificate } from "./certificate-request.ts";
+import { loadPair, storePair } from "./certificate-store.ts";
+import { type Credentials, credentialsOf, finishBootstrap } from "./credentials.ts";
+import { allocatable } from "./node-status.ts";
+import { KUBELET_SERVER, refuseHandshakes, selfSignedPair } from "./serving-certificate.ts";
 import { podNetwork } from "./pod-network.ts";
 import { type KubeletSettings, kubeletSettings } from "./settings.ts";
 import type { HostAddressBook } from "../../ground/platform/address-book.ts";
@@ -24,7 +28,7 @@ import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 import { BackOff } from "./back-off.ts";
 import type { ContainerRuntime } from "./container-runtime.ts";
 import { Klog } from "./klog.ts";
-import { KubeletServer } from "./kubelet-server.ts";
+import { KUBELET_PORT, KubeletServer } from "./kubelet-server.ts";
 import { ManifestFolder, type WatchFolder } from "./manifest-folder.ts";
 import { MirrorPods } from "./mirror-pods.ts";
 import { PodStatuses } from "./pod-status.ts";
@@ -55,7 +59,6 @@ export interface KubeletOptions {
 }
 
 const HEALTH_PORT = 10_248;
-const BOOTSTRAP_MS = 300;
 
 export class Kubelet implements RunningService {
   readonly pid: number;
@@ -65,10 +68,13 @@ export class Kubelet implements RunningService {
   private readonly log: Klog;
   private readonly backOff = new BackOff();
   private readonly workers = new Map<string, PodWorker>();
+  private allocatable: unknown;
   private wanted: readonly StaticPod[] = [];
   private folder: ManifestFolder | undefined;
   private mirrors: MirrorPods | undefined;
-  private server: KubeletServer | undefined;
+  /** uids of static pods that were not admitted: they stay so until their manifest changes or the kubelet restarts */
+  private readonly rejected = new Set<string>();
+  private server: { close(): void } | undefined;
   private readonly statuses: PodStatuses;
   private health: Server | undefined;
   private client: KubeClient | undefined;
@@ -84,32 +90,38 @@ export class Kubelet implements RunningService {
     try {
       this.begin(kubeletSettings(options.args, options.tree, options.runtimeRuns()));
     } catch (error) {
-      if (error instanceof StartProblem) this.fail(error.message);
-      else if (isInTheWay(error)) this.fail(`failed to run Kubelet: ${options.tree.shownText(error.message)}`);
-      else throw error;
+      this.failWith(error);
     }
+  }
+
+  private failWith(error: unknown): void {
+    if (error instanceof StartProblem) this.fail(error.message);
+    else if (isInTheWay(error)) this.fail(`failed to run Kubelet: ${this.options.tree.shownText(error.message)}`);
+    else throw error;
   }
 
   private begin(settings: KubeletSettings): void {
     const { options, log } = this;
-    const { tree, book, clock, version } = options;
-    const { folder, clientCa, config } = settings;
+    const { tree, book, clock, version, address } = options;
+    const { folder } = settings;
+    const now = options.hostTime();
     const node = settings.node || options.host;
-    const credentials = settings.kubeconfig === "" ? undefined : credentialsOf(settings, tree);
     log.info("server.go:520", "Kubelet version", { kubeletVersion: version });
+    const credentials = settings.kubeconfig === "" ? undefined : credentialsOf(settings, tree, now, log);
     log.info(
       "kubelet.go:446",
       credentials === undefined ? "Kubelet is running in standalone mode, will skip API server sync" : "Attempting to sync node with API server",
     );
-    if (credentials?.isBootstrap === true) void this.bootstrap(credentials.access, node, settings);
-    else if (credentials !== undefined) this.join(credentials.access, node, settings);
-    this.server = new KubeletServer({ ...options, node, clientCa, config, log });
+    const pair = settings.serverTlsBootstrap ? loadPair(tree, KUBELET_SERVER, now) : selfSignedPair(tree, node, address, new Date(now));
+    this.serve(pair, settings);
+    if (credentials !== undefined) this.register(credentials, node, settings, pair === undefined).catch((error: unknown) => this.failWith(error));
     this.health = createServer((_, response) => response.setHeader("connection", "close").end("ok")).unref();
     this.health
       .on("error", (error) => log.error("server.go:950", "Failed to start healthz server", error.message))
       .listen(book.listenAt({ host: "127.0.0.1", port: HEALTH_PORT }));
     if (folder === "") return log.info("kubelet.go:352", "Adding static pod path is left out: staticPodPath is empty");
     log.info("kubelet.go:352", "Adding static pod path", { path: folder });
+    this.allocatable = allocatable(settings.maxPods);
     this.folder = new ManifestFolder({ folder, tree, node, clock, log, watch: options.watch, onPods: (pods) => this.take(pods) });
     this.folder.start();
   }
@@ -119,28 +131,37 @@ export class Kubelet implements RunningService {
     return (this.client = new KubeClient(access, this.options.book, userAgentOf("kubelet", this.options.version), this.options.hostTime));
   }
 
-  private async bootstrap(token: Access, node: string, settings: KubeletSettings): Promise<void> {
-    const { tree, clock } = this.options;
-    const bootstrap = new Bootstrap(this.connect(token), node);
-    let said = "";
-    while (!this.over) {
-      try {
-        const access = await bootstrap.step(tree, settings.kubeconfig);
-        if (access !== undefined && !this.over) return this.join(access, node, settings);
-      } catch (error) {
-        if (!(error instanceof ApiError) && !isInTheWay(error)) throw error;
-        if (error.message !== said && !this.over)
-          this.log.error("certificate_manager.go:562", "Failed while requesting a signed certificate from the control plane", tree.shownText(error.message));
-        said = error.message;
-      }
-      await new Promise<void>((resolve) => clock.after(BOOTSTRAP_MS, resolve));
-    }
+  /** @param pair undefined: it has no serving certificate yet */
+  private serve(pair: KeyPair | undefined, { clientCa, config }: KubeletSettings): void {
+    const { options, log } = this;
+    this.server?.close();
+    this.server =
+      pair === undefined
+        ? refuseHandshakes(options.book.listenAt({ host: options.address, port: KUBELET_PORT }), log)
+        : new KubeletServer({ ...options, pair, clientCa, config, log });
   }
 
-  private join(access: Access, node: string, settings: KubeletSettings): void {
+  /** Requests the certificates that it lacks, and joins the cluster as soon as it has a client certificate. */
+  private async register(credentials: Credentials, node: string, settings: KubeletSettings, needsServingCertificate: boolean): Promise<void> {
+    const { tree, clock, address } = this.options;
+    const request = { node, clock, log: this.log, isStopped: () => this.over };
+    let { access } = credentials;
+    if (credentials.isBootstrap) {
+      const issued = await requestCertificate({ ...request, client: this.connect(access) });
+      if (issued === undefined || this.over) return;
+      access = finishBootstrap(tree, settings.kubeconfig, access, issued);
+    }
+    const client = this.connect(access);
+    this.join(client, node, settings);
+    const serving = needsServingCertificate ? await requestCertificate({ ...request, client, hosts: [node, address] }) : undefined;
+    if (serving === undefined || this.over) return;
+    storePair(tree, KUBELET_SERVER, serving);
+    this.serve(serving, settings);
+  }
+
+  private join(client: KubeClient, node: string, settings: KubeletSettings): void {
     const { options, log, statuses } = this;
     const { tree, clock, address, version } = options;
-    const client = this.connect(access);
     const network = podNetwork(tree, () => this.mirrors?.changed());
     const problem = (): string => (options.runtimeRuns() ? network.networkProblem() : "container runtime is down");
     this.mirrors = new MirrorPods({ ...settings, node, address, version, problem, client, clock, log, statuses, workers: () => [...this.workers.values()] });
@@ -206,10 +227,14 @@ export class Kubelet implements RunningService {
       this.terminate(worker);
     }
     this.endOrphans(uids);
-    for (const pod of this.wanted) {
-      if (this.workers.has(pod.uid)) continue;
+    for (const uid of this.rejected) if (!uids.has(uid)) this.rejected.delete(uid);
+    // pods that run from before a restart of the kubelet keep their resources
+    const running = new Set(this.options.runtime.sandboxes.flatMap(({ pod, ready }) => (ready ? [pod.uid] : [])));
+    for (const pod of this.wanted.toSorted((a, b) => Number(running.has(b.uid)) - Number(running.has(a.uid)))) {
+      if (this.workers.has(pod.uid) || this.rejected.has(pod.uid)) continue;
       if ([...this.workers.values()].some((one) => fullName(one.pod) === fullName(pod))) continue;
       this.log.info("kubelet.go:2537", "SyncLoop ADD", { source: "file", pods: [fullName(pod)] });
+      if (!running.has(pod.uid) && !this.admit(pod)) continue;
       const worker = this.makeWorker(pod);
       this.workers.set(pod.uid, worker);
       worker.sync();
@@ -217,9 +242,24 @@ export class Kubelet implements RunningService {
     this.mirrors?.changed();
   }
 
+  private admit(pod: StaticPod): boolean {
+    const admitted = [...this.workers.values()].flatMap((one) => (one.terminating ? [] : [one.pod.object]));
+    const rejection = rejectionOf(pod.object, admitted, this.allocatable);
+    if (rejection === undefined) return true;
+    const { reason, message, cause = "" } = rejection;
+    this.rejected.add(pod.uid);
+    this.log.info("predicate.go:212", "Failed to admit pod, unexpected error while attempting to recover from admission failure", {
+      pod: fullName(pod),
+      err: cause,
+    });
+    this.log.info("kubelet.go:2357", "Pod admission denied", { podUID: pod.uid, pod: fullName(pod), reason, message });
+    this.mirrors?.tell(pod, { type: "Warning", reason, message, container: "" });
+    return false;
+  }
+
   private makeWorker(pod: StaticPod): PodWorker {
     const { runtime, tree, clock, probe } = this.options;
-    const worker: PodWorker = new PodWorker(pod, {
+    return new PodWorker(pod, {
       runtime,
       tree,
       clock,
@@ -227,9 +267,8 @@ export class Kubelet implements RunningService {
       backOff: this.backOff,
       probe,
       onChange: () => this.mirrors?.changed(),
-      onEvent: (event) => this.mirrors?.tell(worker, event),
+      onEvent: (event) => this.mirrors?.tell(pod, event),
     });
-    return worker;
   }
 
   private terminate(worker: PodWorker): void {

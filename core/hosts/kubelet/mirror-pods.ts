@@ -12,6 +12,7 @@ import { type PodStatuses, timeText } from "./pod-status.ts";
 import type { PodEvent, PodWorker } from "./pod-worker.ts";
 import type { KubeletSettings } from "./settings.ts";
 import { type KubeObject, MIRROR } from "../../kubernetes/schema/index.ts";
+import type { StaticPod } from "./static-pod.ts";
 
 type Json = Record<string, unknown>;
 interface Found {
@@ -54,7 +55,7 @@ export class MirrorPods {
   /** as it was last told */
   private problem: string | undefined;
   private stopWatch: (() => void) | undefined;
-  private events: { readonly event: PodEvent; readonly worker: PodWorker; readonly at: number }[] = [];
+  private events: { readonly event: PodEvent; readonly pod: StaticPod; readonly at: number }[] = [];
   private eventCount = 0;
 
   constructor(private readonly options: MirrorOptions) {
@@ -65,9 +66,9 @@ export class MirrorPods {
     this.wakeIn(SOON_MS);
   }
 
-  tell(worker: PodWorker, event: PodEvent): void {
+  tell(pod: StaticPod, event: PodEvent): void {
     if (this.events.length >= EVENTS_WAITING_MAX) this.events.shift();
-    this.events.push({ event, worker, at: this.options.clock.now() });
+    this.events.push({ event, pod, at: this.options.clock.now() });
     this.changed();
   }
 
@@ -215,7 +216,9 @@ export class MirrorPods {
         labels: { ...usual, ...this.options.labels },
         annotations: { "quorum-lab/kubelet": "runs this node's static pods; all other pods are pretended" },
       };
-      found = await client.call<KubeObject>("POST", "/api/v1/nodes", { body: { apiVersion: "v1", kind: "Node", metadata, spec: { taints } } });
+      // with its status: a node without a Ready condition is shown as "Unknown", which no node of a real kubelet is
+      const status = nodeStatus(undefined, this.options, timeText(clock.now()));
+      found = await client.call<KubeObject>("POST", "/api/v1/nodes", { body: { apiVersion: "v1", kind: "Node", metadata, spec: { taints }, status } });
       log.info("kubelet_node_status.go:78", "Successfully registered node", { node });
     }
     this.nodeUid = found.metadata.uid!;
@@ -234,8 +237,7 @@ export class MirrorPods {
 
   private async tellEvents(client: KubeClient): Promise<void> {
     while (this.events.length > 0) {
-      const { event, worker, at } = this.events[0]!;
-      const { pod } = worker;
+      const { event, pod, at } = this.events[0]!;
       const time = timeText(at);
       await client.call("POST", `/api/v1/namespaces/${pod.namespace}/events`, {
         body: {

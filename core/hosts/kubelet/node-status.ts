@@ -17,6 +17,9 @@ export interface NodeFacts {
   problem(): string;
 }
 
+/** The same on every machine, so that the same pods fit on a laptop with one core. */
+export const allocatable = (maxPods: string): Json => ({ cpu: "2", memory: "4Gi", pods: maxPods, "ephemeral-storage": "20Gi" });
+
 /** @param now RFC 3339 */
 export function nodeStatus(before: Json | undefined, facts: NodeFacts, now: string): Json {
   const { node, address, version, maxPods } = facts;
@@ -27,7 +30,7 @@ export function nodeStatus(before: Json | undefined, facts: NodeFacts, now: stri
     const old = known.find((one) => one["type"] === type);
     return { type, status, reason, message, lastHeartbeatTime: now, lastTransitionTime: old?.["status"] === status ? old["lastTransitionTime"] : now };
   });
-  const amounts = { cpu: "2", memory: "4Gi", pods: maxPods, "ephemeral-storage": "20Gi" };
+  const amounts = allocatable(maxPods);
   return {
     capacity: amounts,
     allocatable: amounts,

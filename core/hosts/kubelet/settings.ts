@@ -16,6 +16,8 @@ export interface KubeletSettings {
   /** "": it works without an API server */
   readonly kubeconfig: string;
   readonly bootstrapKubeconfig: string;
+  /** it requests its serving certificate from the cluster */
+  readonly serverTlsBootstrap: boolean;
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly { readonly key: string; readonly value: string; readonly effect: string }[];
   readonly maxPods: string;
@@ -73,6 +75,7 @@ export function kubeletSettings(args: readonly string[], tree: FileTree, runtime
     clientCa,
     kubeconfig: flags.get("kubeconfig") ?? "",
     bootstrapKubeconfig: flags.get("bootstrap-kubeconfig") ?? "",
+    serverTlsBootstrap: (flags.get("rotate-server-certificates") ?? String(at(config, "serverTLSBootstrap"))) === "true",
     labels: Object.fromEntries(list("node-labels").map(([name = "", value = ""]) => [name, value])),
     taints: list("register-with-taints").map((parts) => ({ key: parts[0]!, value: parts.length > 2 ? parts[1]! : "", effect: parts.at(-1)! })),
     maxPods: setting("max-pods", "maxPods") || "110",

@@ -22,14 +22,12 @@ export class KubeconfigError extends Error {
 
 /** What its current context says. @param read a file's text, or throws the system's error @throws KubeconfigError */
 export function readAccess(file: string, read: (path: string) => string): Access {
-  const text = (path: string, words: (why: string) => string): string => {
-    try {
-      return read(path);
-    } catch (error) {
-      throw new KubeconfigError(words(goError(error)), { cause: error });
-    }
-  };
-  const written = text(file, (why) => `stat ${file}: ${why}`);
+  let written: string;
+  try {
+    written = read(file);
+  } catch (error) {
+    throw new KubeconfigError(`stat ${file}: ${goError(error)}`, { cause: error });
+  }
   let config: unknown;
   try {
     config = parse(written);
@@ -45,13 +43,21 @@ export function readAccess(file: string, read: (path: string) => string): Access
   const server = textAt(cluster, "server").replace(/\/+$/, "");
   if (server === "") throw new KubeconfigError("invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable");
   if (!URL.canParse(server)) throw new KubeconfigError(`host must be a URL or a host:port pair: ${JSON.stringify(server)}`);
-  const material = (from: unknown, name: string): string => {
+  const unreadable: string[] = [];
+  const material = (from: unknown, name: string, owner: "user" | "cluster"): string => {
     const path = textAt(from, name);
     if (path === "" || textAt(from, `${name}-data`) !== "") return Buffer.from(textAt(from, `${name}-data`), "base64").toString();
-    return text(posix.resolve(posix.dirname(file), path), (why) => `invalid configuration: unable to read ${name} ${path} due to open ${path}: ${why}`);
+    try {
+      return read(posix.resolve(posix.dirname(file), path));
+    } catch (error) {
+      const what = name === "client-certificate" ? "client-cert" : name;
+      unreadable.push(`unable to read ${what} ${path} for ${textAt(context, owner)} due to open ${path}: ${goError(error)}`);
+      return "";
+    }
   };
-  const parts = { cert: material(user, "client-certificate"), key: material(user, "client-key"), token: textAt(user, "token") };
-  const trust = at(cluster, "insecure-skip-tls-verify") === true ? {} : { ca: material(cluster, "certificate-authority") };
+  const parts = { cert: material(user, "client-certificate", "user"), key: material(user, "client-key", "user"), token: textAt(user, "token") };
+  const trust = at(cluster, "insecure-skip-tls-verify") === true ? {} : { ca: material(cluster, "certificate-authority", "cluster") };
+  if (unreadable.length > 0) throw new KubeconfigError(`invalid configuration: ${unreadable.length === 1 ? unreadable[0]! : `[${unreadable.join(", ")}]`}`);
   return { server, ...trust, ...Object.fromEntries(Object.entries(parts).filter(([, value]) => value !== "")) };
 }
 

@@ -3,7 +3,7 @@ import type { Clock } from "../../ground/platform/clock.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import type { Api } from "../server/api.ts";
-import { isReady } from "../server/conditions.ts";
+import { conditionOf, isReady } from "../server/conditions.ts";
 import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
 import { Cluster, MIRRORED } from "./cluster.ts";
 import { InnerDoor } from "./inner-door.ts";
@@ -97,4 +97,21 @@ it("a taint that somebody sets sends away at once who does not put up with it", 
   await cluster.change("", "nodes", cluster.get("nodes", "", "m2")!, "", "test", (found) => ({ ...found, spec }));
   await pass(20, "m1", "m2");
   expect([taints("m2"), states()]).toEqual([["maintenance:NoExecute"], ["gone", "gone", "ready"]]);
+});
+
+it("every condition of a silent node is Unknown, and is reported again when its kubelet returns", async () => {
+  const statuses = (): unknown[] =>
+    ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"].map((type) => conditionOf(cluster.get("nodes", "", "m2")!, type)?.["status"]);
+  await pass(60, "m1");
+  expect(statuses()).toEqual(["Unknown", "Unknown", "Unknown", "Unknown"]);
+  await pass(20, "m1", "m2");
+  expect(statuses()).toEqual(["True", "False", "False", "False"]);
+});
+
+it("of two pods that are bound at once and do not fit together, one runs and the other fails", async () => {
+  const containers = [{ name: "c", image: "nginx", resources: { requests: { cpu: "1500m" } } }];
+  for (const name of ["one", "two"]) await make("pods", "default", { metadata: { name }, spec: { nodeName: "m1", containers } });
+  await expect.poll(() => pod("two")).toBeDefined();
+  await pass(20, "m1", "m2");
+  expect([state("one"), pod("two")?.["status"]]).toMatchObject(["ready", { phase: "Failed", reason: "OutOfcpu" }]);
 });

@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from "../schema/index.ts";
 import { conditionOf, isReady, withStatusCondition } from "../server/conditions.ts";
-import { at, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
+import { at, type JsonMap, sameJson, textAt } from "../server/kube-object.ts";
 import { isMirror, NOT_READY } from "../server/strategies.ts";
 import type { Cluster } from "./cluster.ts";
 import { isActive } from "./pods.ts";
@@ -20,6 +20,7 @@ const NAME = "node-controller";
 const EVICTOR = "taint-eviction-controller";
 const SILENT = { status: "Unknown", reason: "NodeStatusUnknown", message: "Kubelet stopped posting node status." };
 const NEVER_HEARD = { status: "Unknown", reason: "NodeStatusNeverUpdated", message: "Kubelet never posted node status." };
+const KUBELET_CONDITIONS = ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"];
 const UNREACHABLE: JsonMap = { key: "node.kubernetes.io/unreachable", effect: "NoSchedule" };
 const UNSCHEDULABLE: JsonMap = { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" };
 
@@ -80,8 +81,9 @@ export class NodeLifecycle {
     const known = this.heard.get(name);
     if (known?.renewed !== renewed) this.heard.set(name, { renewed, at: now });
     else if (now - known.at > this.graceMs && !isSilent(node)) {
-      const words = listAt(node, "status.conditions").length === 0 ? NEVER_HEARD : SILENT;
-      await cluster.change("", "nodes", node, "status", NAME, (found) => withStatusCondition(found, { type: "Ready", ...words }, cluster.now()));
+      const unknown = (found: KubeObject, type: string): KubeObject =>
+        withStatusCondition(found, { type, ...(conditionOf(found, type) === undefined ? NEVER_HEARD : SILENT) }, cluster.now());
+      await cluster.change("", "nodes", node, "status", NAME, (found) => KUBELET_CONDITIONS.reduce(unknown, found));
       await cluster.tell(node, "Normal", "NodeNotReady", `Node ${name} status is now: NodeNotReady`, NAME);
     }
   }

@@ -3,11 +3,13 @@
  * the node's address and port, with this server's certificate. Where nobody listens there the client is told what dialling said.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { type ConnectionOptions, connect, type TLSSocket } from "node:tls";
+import { type ConnectionOptions, checkServerIdentity, type TLSSocket } from "node:tls";
 import type { AddressBook } from "../../ground/platform/address-book.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, internal, internalError } from "./api-error.ts";
 import { isMap, listAt, numberAt, textAt } from "./kube-object.ts";
+import { dialWords } from "../../ground/tls/dial-words.ts";
+import { HttpsAgent } from "../../ground/tls/https-agent.ts";
 
 export interface KubeletCredentials {
   /** --kubelet-client-certificate, --kubelet-client-key, --kubelet-certificate-authority, as read */
@@ -64,20 +66,24 @@ export class KubeletDoor {
     const { request } = await import("node:https");
     const { host: hostname, port } = this.book.resolve(place);
     await new Promise<void>((resolve, reject) => {
-      const asked = request(url, { ...this.tls(place), hostname, port, timeout: DIAL_MS }, (answer: IncomingMessage) => {
-        const code = answer.statusCode ?? 502;
-        if (code < 200 || code > 206) {
-          refusalOf(code, answer).then(reject, reject);
-          return;
-        }
-        response.writeHead(code, { "Content-Type": answer.headers["content-type"] ?? "text/plain" });
-        answer.pipe(response);
-        answer.once("error", () => response.destroy());
-        answer.once("end", resolve);
-      });
+      const asked = request(
+        url,
+        { ...this.tls(place), agent: new HttpsAgent(this.credentials.ca), hostname, port, timeout: DIAL_MS },
+        (answer: IncomingMessage) => {
+          const code = answer.statusCode ?? 502;
+          if (code < 200 || code > 206) {
+            refusalOf(code, answer).then(reject, reject);
+            return;
+          }
+          response.writeHead(code, { "Content-Type": answer.headers["content-type"] ?? "text/plain" });
+          answer.pipe(response);
+          answer.once("error", () => response.destroy());
+          answer.once("end", resolve);
+        },
+      );
       response.once("close", () => asked.destroy());
       asked.once("timeout", () => asked.destroy(new Error("i/o timeout")));
-      asked.once("error", (error) => (response.headersSent ? resolve() : reject(internal(`Get "${url}": ${dialError(place, error)}`, { cause: error }))));
+      asked.once("error", (error) => (response.headersSent ? resolve() : reject(internal(`Get "${url}": ${dialWords(error, at(place))}`, { cause: error }))));
       asked.end();
     });
   }
@@ -85,9 +91,10 @@ export class KubeletDoor {
   /** Joins a client that wants to speak another protocol with the kubelet: from here on bytes only pass. @throws ApiError 500 */
   async join(place: KubeletPlace, request: IncomingMessage, head: Buffer): Promise<void> {
     const kubelet = await new Promise<TLSSocket>((resolve, reject) => {
-      const made = connect({ ...this.book.resolve({ host: place.host, port: place.port }), ...this.tls(place) }, () => resolve(made));
+      const made = new HttpsAgent(this.credentials.ca).createConnection({ ...this.book.resolve({ host: place.host, port: place.port }), ...this.tls(place) });
+      made.once("secureConnect", () => void (made.destroyed || resolve(made)));
       made.setTimeout(DIAL_MS, () => made.destroy(new Error("i/o timeout")));
-      made.once("error", (error) => reject(internal(`error dialing backend: ${dialError(place, error)}`, { cause: error })));
+      made.once("error", (error) => reject(internal(`error dialing backend: ${dialWords(error, at(place))}`, { cause: error })));
     });
     kubelet.setTimeout(0);
     const lines = [`${request.method ?? "GET"} ${place.path} HTTP/1.1`, `Host: ${at(place)}`];
@@ -111,7 +118,7 @@ export class KubeletDoor {
     return {
       ...(cert === undefined ? {} : { cert }),
       ...(key === undefined ? {} : { key }),
-      ...(ca === undefined ? { rejectUnauthorized: false } : { ca, servername: host }),
+      ...(ca === undefined ? { rejectUnauthorized: false } : { ca, checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate) }),
     };
   }
 }
@@ -127,19 +134,6 @@ async function refusalOf(code: number, answer: IncomingMessage): Promise<ApiErro
   const text = Buffer.concat(parts).toString("utf8").trim();
   if (code === 400) return badRequest(text);
   return code === 500 ? internalError(text) : new ApiError(code, "", text);
-}
-
-/** As Go's net package puts it. */
-function dialError(place: KubeletPlace, error: Error): string {
-  const { code } = error as NodeJS.ErrnoException;
-  const words: Readonly<Record<string, string>> = {
-    ECONNREFUSED: "connect: connection refused",
-    EHOSTUNREACH: "connect: no route to host",
-    ENETUNREACH: "connect: network is unreachable",
-    ETIMEDOUT: "i/o timeout",
-  };
-  const said = code === undefined ? undefined : words[code];
-  return said === undefined ? error.message : `dial tcp ${at(place)}: ${said}`;
 }
 
 /** @throws ApiError 400 */

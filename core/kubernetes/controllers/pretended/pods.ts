@@ -5,14 +5,15 @@
 import type { KubeObject } from "../../schema/index.ts";
 import { ApiError } from "../../server/api-error.ts";
 import { conditionOf } from "../../server/conditions.ts";
-import { type JsonMap, listAt, sameJson, textAt } from "../../server/kube-object.ts";
+import { at, type JsonMap, listAt, sameJson, textAt } from "../../server/kube-object.ts";
 import { isMirror } from "../../server/strategies.ts";
 import type { Cluster } from "../cluster.ts";
 import { isSilent } from "../nodes.ts";
-import { hasEnded } from "../pods.ts";
+import { hasEnded, isActive } from "../pods.ts";
 import type { Machine } from "./node.ts";
 import { lacksOf } from "./references.ts";
 import { stepOf, type Surroundings } from "./status.ts";
+import { rejectionOf } from "./admission.ts";
 
 const NAME = "kubelet";
 const IDLE_MS = 10_000;
@@ -29,6 +30,8 @@ export interface PodHost {
 
 export class PretendedPods {
   private addresses = 0;
+  /** uids of the pods that were admitted in this round: the cache does not show their status yet */
+  private readonly justAdmitted = new Set<string>();
 
   constructor(
     private readonly cluster: Cluster,
@@ -42,6 +45,7 @@ export class PretendedPods {
     let next = IDLE_MS;
     // it would say that pods are ready of which the node's controller says otherwise
     if (node === undefined || isSilent(node)) return next;
+    this.justAdmitted.clear();
     // the pod that a mirror pod shows is a real one
     for (const pod of this.cluster.all("pods"))
       if (textAt(pod, "spec.nodeName") === this.machine.name && !isMirror(pod)) next = Math.min(next, await this.syncPod(pod, node));
@@ -65,6 +69,7 @@ export class PretendedPods {
     const isNew = textAt(pod, "status.podIP") === "";
     const left = Date.parse(String(conditionOf(pod, "PodScheduled")?.["lastTransitionTime"] ?? creationTimestamp)) + START_MS - now;
     if (isNew && left > 0) return left;
+    if (!(await this.admit(pod, node))) return IDLE_MS;
     const around = { now, hostIp: this.machine.address, podIp: isNew ? this.freeAddress(node) : "", ...(await this.lacks(pod)) };
     const { status, events, inMs } = stepOf(pod, around);
     if (sameJson(status, pod["status"])) return inMs;
@@ -75,6 +80,27 @@ export class PretendedPods {
     }
     for (const event of events) await cluster.tell(pod, ...event, NAME);
     return inMs;
+  }
+
+  /** A pod that does not fit on the node fails. @returns whether it may run */
+  private async admit(pod: KubeObject, node: KubeObject): Promise<boolean> {
+    const { cluster } = this;
+    const isAdmitted = (one: KubeObject): boolean => isMirror(one) || textAt(one, "status.startTime") !== "" || this.justAdmitted.has(one.metadata.uid!);
+    if (isAdmitted(pod)) return true;
+    const allocatable = at(node, "status.allocatable");
+    // a node that is being registered has not reported its resources yet
+    if (allocatable === undefined) return false;
+    const others = cluster.all("pods").filter((one) => textAt(one, "spec.nodeName") === this.machine.name && isActive(one) && isAdmitted(one));
+    const rejection = rejectionOf(pod, others, allocatable);
+    if (rejection === undefined) {
+      this.justAdmitted.add(pod.metadata.uid!);
+      return true;
+    }
+    const { reason, message } = rejection;
+    const status = { phase: "Failed", reason, message: `Pod was rejected: ${message}`, startTime: cluster.now(), qosClass: at(pod, "status.qosClass") };
+    if ((await cluster.change("", "pods", pod, "status", NAME, (found) => ({ ...found, status }))) !== undefined)
+      await cluster.tell(pod, "Warning", reason, message, NAME);
+    return false;
   }
 
   private async lacks(pod: KubeObject): Promise<Pick<Surroundings, "hindrance" | "unconfigured">> {

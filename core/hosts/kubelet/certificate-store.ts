@@ -1,0 +1,33 @@
+/** The files in /var/lib/kubelet/pki in which a kubelet stores a certificate together with its key. */
+import { createPrivateKey } from "node:crypto";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { statAt } from "../../ground/platform/node/in-the-way.ts";
+import { certificatesIn } from "../../ground/tls/chain-problem.ts";
+import type { FileTree } from "../files/host-tree.ts";
+import type { KeyPair } from "./certificate-request.ts";
+
+/** @param now the host's time of day @returns when the first expired certificate in the text expired; undefined where none has */
+export function expiredAt(pem: string, now: number): Date | undefined {
+  return certificatesIn(pem)
+    .map(({ validTo }) => new Date(validTo))
+    .find((end) => now > end.getTime());
+}
+
+/** @returns undefined where the file is missing, has no certificate with its key, or the certificate has expired */
+export function loadPair(tree: FileTree, file: string, now: number): KeyPair | undefined {
+  if (statAt(tree, file)?.isFile() !== true) return undefined;
+  const pem = readFileSync(tree.real(file), "utf8");
+  try {
+    if (certificatesIn(pem)[0]?.checkPrivateKey(createPrivateKey(pem)) !== true) return undefined;
+  } catch {
+    // it has no key
+    return undefined;
+  }
+  return expiredAt(pem, now) === undefined ? { cert: pem, key: pem } : undefined;
+}
+
+export function storePair(tree: FileTree, file: string, { cert, key }: KeyPair): void {
+  mkdirSync(dirname(tree.real(file)), { recursive: true });
+  writeFileSync(tree.real(file), cert + key, { mode: 0o600 });
+}

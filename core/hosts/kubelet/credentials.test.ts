@@ -1,0 +1,54 @@
+/** A kubelet.conf with an embedded certificate: older labs have one, and so has the documented repair of an expired certificate. */
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
+import { kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
+import { KUBELET_CLIENT } from "../../programs/kubeadm/files/kubelet.ts";
+import { HostTree } from "../files/host-tree.ts";
+import type { KeyPair } from "./certificate-request.ts";
+import { storePair } from "./certificate-store.ts";
+import { type Credentials, credentialsOf } from "./credentials.ts";
+import { Klog } from "./klog.ts";
+
+const NOW = new Date("2030-01-01T00:00:00Z");
+const authority = Authority.make("kubernetes", NOW, 3650);
+
+function pair(days: number): KeyPair {
+  const { publicKey, pem } = newPrivateKey();
+  return { cert: authority.issue({ name: "system:node:m1", publicKey, hosts: [], usages: ["client"], ...validity(NOW, days) }), key: pem };
+}
+
+function hostWith(files: Readonly<Record<string, KeyPair>>): { tree: HostTree; lines: string[]; start: () => Credentials } {
+  const root = mkdtempSync(join(tmpdir(), "quorum-lab-credentials-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const tree = new HostTree(root);
+  for (const [file, own] of Object.entries(files))
+    writeFileSync(tree.real(file), kubeconfigText("c", "u", { server: "https://127.0.0.1:6443", ca: authority.certificate, ...own }));
+  const lines: string[] = [];
+  const log = new Klog((line) => void lines.push(line), nodeClock, 1);
+  return { tree, lines, start: () => credentialsOf({ kubeconfig: "/kubelet.conf", bootstrapKubeconfig: "/bootstrap.conf" }, tree, NOW.getTime(), log) };
+}
+
+it("a valid embedded certificate is used, and replaces an expired stored one", () => {
+  const own = pair(365);
+  const { tree, start } = hostWith({ "/kubelet.conf": own });
+  storePair(tree, KUBELET_CLIENT, pair(-0.5));
+  expect(start()).toMatchObject({ isBootstrap: false, access: own });
+  expect(readFileSync(tree.real(KUBELET_CLIENT), "utf8")).toBe(own.cert + own.key);
+});
+
+it("an expired embedded certificate makes the kubelet exit, although the stored one is valid", () => {
+  const { tree, lines, start } = hostWith({ "/kubelet.conf": pair(-0.5) });
+  storePair(tree, KUBELET_CLIENT, pair(365));
+  expect(start).toThrow("unable to load bootstrap kubeconfig: stat /bootstrap.conf: no such file or directory");
+  expect(lines).toEqual([expect.stringContaining("certificate in /kubelet.conf is expired: 2029-12-31 12:00:00 +0000 UTC")]);
+});
+
+it("the certificate of a bootstrap kubeconfig is not stored as the kubelet's own", () => {
+  const { tree, start } = hostWith({ "/bootstrap.conf": pair(365) });
+  expect(start().isBootstrap).toBe(true);
+  expect(existsSync(tree.real(KUBELET_CLIENT))).toBe(false);
+});

@@ -1,0 +1,53 @@
+/** The certificate of a kubelet's port 10250: self-signed, or with `serverTLSBootstrap` issued by the cluster. Until then every handshake fails. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer, type Socket } from "node:net";
+import { dirname } from "node:path";
+import type { Address } from "../../ground/platform/address-book.ts";
+import { ALERT, plainAlert } from "../../ground/tls/alert.ts";
+import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
+import type { FileTree } from "../files/host-tree.ts";
+import type { KeyPair } from "./certificate-request.ts";
+import type { Klog } from "./klog.ts";
+
+export const KUBELET_SERVER = "/var/lib/kubelet/pki/kubelet-server-current.pem";
+const SELF_SIGNED = "/var/lib/kubelet/pki/kubelet";
+const DAYS = 365;
+
+/** Created once, where there is none. */
+export function selfSignedPair(tree: FileTree, node: string, address: string, now: Date): KeyPair {
+  const [certFile, keyFile] = [tree.real(`${SELF_SIGNED}.crt`), tree.real(`${SELF_SIGNED}.key`)];
+  if (!existsSync(certFile) || !existsSync(keyFile)) {
+    const name = `${node}@${Math.floor(now.getTime() / 1000)}`;
+    const authority = Authority.make(name.replace("@", "-ca@"), now, DAYS);
+    const own = newPrivateKey();
+    mkdirSync(dirname(certFile), { recursive: true });
+    writeFileSync(
+      certFile,
+      authority.issue({ name, publicKey: own.publicKey, hosts: [node, address], usages: ["server"], ...validity(now, DAYS) }) + authority.certificate,
+    );
+    writeFileSync(keyFile, own.pem, { mode: 0o600 });
+  }
+  return { cert: readFileSync(certFile, "utf8"), key: readFileSync(keyFile, "utf8") };
+}
+
+/** Listens, and answers each ClientHello with the alert that Go sends when it has no certificate. */
+export function refuseHandshakes(at: Address, log: Klog): { close(): void } {
+  const sockets = new Set<Socket>();
+  const server = createServer((socket) => {
+    sockets.add(socket.once("close", () => sockets.delete(socket)));
+    socket.on("error", () => socket.destroy());
+    socket.once("data", () => {
+      const from = `${socket.remoteAddress ?? ""}:${socket.remotePort ?? 0}`;
+      log.plain("I", "log.go:245", `http: TLS handshake error from ${from}: no serving certificate available for the kubelet`);
+      socket.end(plainAlert(ALERT.internalError));
+    });
+  });
+  server.on("error", (error) => log.error("server.go:245", "Failed to listen and serve", error.message));
+  server.listen(at.port, at.host).unref();
+  return {
+    close: () => {
+      server.close();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
