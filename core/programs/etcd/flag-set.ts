@@ -110,7 +110,8 @@ export function parseFlags(argv: readonly string[]): ParsedFlags {
       const boolean = spec.kind === "bool";
       throw new FlagError(`invalid ${boolean ? "boolean " : ""}value ${JSON.stringify(value)} for ${boolean ? "" : "flag "}-${name}: ${error.message}`);
     }
-    values.set(name, value);
+    // a repeated --feature-gates adds to the earlier ones
+    values.set(name, spec.kind === "gates" && values.has(name) ? `${values.get(name)!},${value}` : value);
   }
   return { values, rest: argv.slice(at) };
 }

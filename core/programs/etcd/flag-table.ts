@@ -28,6 +28,8 @@ export interface FlagSpec {
   readonly section: string;
   /** Why this program cannot honour the flag: a value other than those in `harmless` is refused with this. */
   readonly refused?: string;
+  /** Why the flag has no effect. Released command lines have it, so a value other than the initial one is accepted with a warning. */
+  readonly noEffect?: string;
   /** values that ask for nothing, beside the initial one */
   readonly harmless?: readonly string[];
   /** What is told when the flag is used. */
@@ -178,7 +180,7 @@ const checking: readonly Row[] = [
   ["compaction-sleep-interval", "duration", "0s", "Pause between batches (0: 10ms)."],
   ["bootstrap-defrag-threshold-megabytes", "uint", "0", "Defragment at start when that many MB would be won."],
   ["feature-gates", "gates", "", "Features to switch: NAME=true or NAME=false, comma separated."],
-  ["unsafe-no-fsync", "bool", "false", "Never fsync: data will be lost in a crash."],
+  ["unsafe-no-fsync", "bool", "false", "Do not fsync the WAL: acknowledged writes can be lost in a crash."],
 ];
 
 const general: readonly Row[] = [
@@ -258,7 +260,7 @@ export const featureGates: Readonly<Record<string, boolean>> = {
   PriorityRequest: false,
 };
 
-/** Flags from before v3 that etcd takes and ignores without a word. */
+/** Flags from before v3, which etcd accepts and ignores. */
 const ignored = [
   "cluster-active-size",
   "cluster-remove-delay",
@@ -285,15 +287,16 @@ const beyond: readonly (readonly [name: string, kind: FlagKind, initial: string,
   ["log-package-levels", "string", "", "this program has one log level for all of it"],
 ];
 
-/** Taken, with nothing to do: their effect is there in any case, or they belong to something that is off. */
-const idle: readonly Row[] = [
-  ["backend-bbolt-freelist-type", "string", "map", "Kind of the free list in memory; there is one kind here."],
-  ["socket-reuse-address", "bool", "false", "SO_REUSEADDR; always set here."],
-  ["proxy-failure-wait", "uint", "5000", ""],
-  ["proxy-refresh-interval", "uint", "30000", ""],
-  ["proxy-dial-timeout", "uint", "1000", ""],
-  ["proxy-write-timeout", "uint", "5000", ""],
-  ["proxy-read-timeout", "uint", "0", ""],
+const NO_V2_PROXY = "the v2 proxy is not part of this program";
+
+/** Accepted without an effect, with the reason. */
+const ineffective: readonly Row[] = [
+  ["backend-bbolt-freelist-type", "string", "map", "the database has only one type of freelist here"],
+  ["proxy-failure-wait", "uint", "5000", NO_V2_PROXY],
+  ["proxy-refresh-interval", "uint", "30000", NO_V2_PROXY],
+  ["proxy-dial-timeout", "uint", "1000", NO_V2_PROXY],
+  ["proxy-write-timeout", "uint", "5000", NO_V2_PROXY],
+  ["proxy-read-timeout", "uint", "0", NO_V2_PROXY],
 ];
 
 /** of node: net's option `reusePort` */
@@ -332,7 +335,7 @@ function flags(): FlagSpec[] {
       ? {}
       : { refused: `SO_REUSEPORT can be set from Node.js ${REUSE_PORT_SINCE.join(".")} on, and this is ${process.versions.node}` }),
   });
-  table.push(...section("", idle));
+  for (const [name, kind, initial, why] of ineffective) table.push({ name, kind, initial, help: why, section: "", noEffect: why });
   const add = (name: string, kind: FlagKind, initial: string, help: string, deprecated?: string): void => {
     table.push({ name, kind, initial, help, section: "", ...(deprecated === undefined ? {} : { deprecated }) });
   };
@@ -344,6 +347,7 @@ function flags(): FlagSpec[] {
     section: "Member",
     deprecated: "--max-snapshots is deprecated in 3.6 and will be decommissioned in 3.8.",
   });
+  add("socket-reuse-address", "bool", "false", "SO_REUSEADDR. Node.js always sets it, as Go does.");
   add("enable-v2", "bool", "false", "Serves the v2 API, as 3.4 did; it stands on the v3 store.");
   add(
     "v2-deprecation",
@@ -371,7 +375,7 @@ function flags(): FlagSpec[] {
   for (const [name, gate] of Object.entries(gateFlags)) {
     add(name, "bool", String(featureGates[gate]), `Old form of --feature-gates=${gate}=BOOL.`, gateDeprecations[name]);
   }
-  for (const name of ignored) table.push({ name, kind: "ignored", initial: "", help: "", section: "" });
+  for (const name of ignored) table.push({ name, kind: "ignored", initial: "", help: "", section: "", noEffect: "it is obsolete, and etcd ignores it too" });
   return table;
 }
 

@@ -7,6 +7,7 @@ import { versionIn } from "../../ground/platform/etcd-versions.ts";
 import { FlagError, HelpRequested, type ParsedFlags, parseFlags } from "./flag-set.ts";
 import { flagTable } from "./flag-table.ts";
 import { addressBookOf } from "../host-address-book.ts";
+import { ineffectiveFlags, NO_EFFECT } from "./ineffective-flags.ts";
 import { labChannel } from "./lab-link.ts";
 import { type ZapLog, createLog } from "./log.ts";
 import { LogOutputError } from "./log-outputs.ts";
@@ -16,7 +17,7 @@ import { FlagValues, type Settings, SettingsError, UNSET_ADVERTISE, settingsOf, 
 import { SelfSignedError } from "./self-signed-files.ts";
 import { ConfigFileExit, ConflictError, type Note, type Source, addEnvironment, readConfigFile } from "./sources.ts";
 import { helpText, USAGE } from "./usage.ts";
-import { ValueError } from "./values.ts";
+import { parseBool, ValueError } from "./values.ts";
 import { readdirSync } from "../../ground/platform/rights/fs.ts";
 import { Owners } from "../../ground/platform/rights/owners.ts";
 import { goError } from "../../ground/platform/system-words.ts";
@@ -51,7 +52,7 @@ export async function run(argv: readonly string[], env: Environment): Promise<vo
     process.stderr.write(`${error.message}\n${USAGE}`);
     process.exit(2);
   }
-  if (flags.rest.length === 0 && flags.values.get("version") !== undefined && flags.values.get("version") !== "false") {
+  if (flags.rest.length === 0 && parseBool(flags.values.get("version") ?? "false")) {
     printVersion(versionOf(flags.values.get("compatible-with") ?? env.ETCD_COMPATIBLE_WITH ?? "", versionIn(env)));
     process.exit(0);
   }
@@ -95,6 +96,7 @@ async function configure(argv: readonly string[], env: Environment, flags: Parse
       const deprecated = flagTable.get(name)?.deprecated;
       if (deprecated !== undefined) log.warn(deprecated);
     }
+    for (const flag of ineffectiveFlags(values, settings.gates)) log.warn(NO_EFFECT, { ...flag });
     const today = removedFlags(values);
     if (Object.keys(today).length > 0) log.warn("flags that etcd 3.7 no longer has, and what they are called there", today);
     running(log);
