@@ -13,7 +13,7 @@ import { ContainerError } from "../shell/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 import { ContainerLog } from "./container-log.ts";
-import { environmentOf, type Image } from "./images.ts";
+import { environmentOf, type Image, substitutionNote } from "./images.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { PretendedProcess } from "./pretended-process.ts";
 import type { ContainerSpec, StaticPod } from "./static-pod.ts";
@@ -195,6 +195,8 @@ export class ContainerRuntime {
     if (running === undefined) throw failed(new StartError("RunContainerError", `failed to create containerd task: ${program} cannot be started here`));
     started.pid = running.pid;
     if (pretended) log.add("stdout", `lab: there is no image ${image.name} here: this container is pretended, nothing runs in it`);
+    const substitution = substitutionNote(image);
+    if (substitution !== undefined) log.add("stderr", substitution);
     let sawEnd: () => void;
     const ended = new Promise<void>((resolve) => (sawEnd = resolve));
     const container: Container = {

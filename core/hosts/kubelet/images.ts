@@ -3,7 +3,7 @@
  * for a container in which nothing runs, which its log says.
  */
 import { createHash } from "node:crypto";
-import { VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
+import { ETCD_RELEASES, isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
 import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../ground/platform/kubernetes-versions.ts";
 import { badName, notPulled, referenceOf } from "../../kubernetes/controllers/pretended/images.ts";
 
@@ -22,7 +22,7 @@ const RELEASE = /^v1\.3[1-3]\.\d{1,2}$/;
 
 /** Of Kubernetes' own registry, in which there is nothing else. */
 const KUBERNETES: Readonly<Record<string, KnownImage>> = {
-  etcd: { tags: /^3\.[67]\.\d+-\d+$/, programs: ["etcd", "etcdctl", "etcdutl"], bytes: 24_120_320 },
+  etcd: { tags: /^3\.[4-7]\.\d+-\d+$/, programs: ["etcd", "etcdctl", "etcdutl"], bytes: 24_120_320 },
   "kube-apiserver": { tags: RELEASE, programs: ["kube-apiserver"], bytes: 28_679_230 },
   "kube-controller-manager": { tags: RELEASE, programs: ["kube-controller-manager"], bytes: 26_267_962 },
   "kube-scheduler": { tags: RELEASE, programs: ["kube-scheduler"], bytes: 20_657_902 },
@@ -72,5 +72,14 @@ export function imageNamed(given: string): Image {
 /** What the programs of an image find in their environment: they are of the version that its tag names. */
 export function environmentOf({ programs, tag }: Image): Readonly<Record<string, string>> {
   if (programs[0]?.startsWith("kube-") === true) return { [KUBERNETES_VARIABLE]: tag };
-  return programs.includes("etcd") ? { [VERSION_VARIABLE]: tag.split("-")[0]! } : {};
+  return programs.includes("etcd") ? { [VERSION_VARIABLE]: etcdVersionOf(tag) } : {};
+}
+
+/** A tag that is older than the lab's versions runs the oldest of them. */
+const etcdVersionOf = (tag: string): string => (isEtcdMinor(minorOf(tag)) ? tag.split("-")[0]! : ETCD_RELEASES["3.6"]);
+
+/** The line for a container's log when another version runs than the image's tag names; otherwise undefined. */
+export function substitutionNote({ programs, tag }: Image): string | undefined {
+  if (!programs.includes("etcd") || isEtcdMinor(minorOf(tag))) return undefined;
+  return `lab: etcd ${tag.split("-")[0]!} is not available in the lab: this container runs ${etcdVersionOf(tag)}`;
 }

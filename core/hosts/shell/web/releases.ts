@@ -32,8 +32,14 @@ const CFSSL = /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\
 const PACKAGE_KEY = /^https:\/\/(pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/;
 const NO_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n${btoa("Made by this lab: nothing was downloaded.\n")}\n-----END PGP PUBLIC KEY BLOCK-----\n`;
 
-/** The archive or the program behind an address; undefined where it is no release that the lab has. */
-export async function releaseAt(url: string): Promise<Buffer | undefined> {
+/** @returns the version of etcd that runs in place of an unavailable one */
+export type EtcdSubstitute = (unavailable: string) => string;
+
+/**
+ * The archive or the program behind an address; undefined where it is no release that the lab has.
+ * @param substitute asked for a release of etcd whose minor version the lab does not have
+ */
+export async function releaseAt(url: string, substitute: EtcdSubstitute): Promise<Buffer | undefined> {
   if (PACKAGE_KEY.test(url)) return Buffer.from(NO_KEY);
   const network = podNetworkAt(url);
   if (network !== undefined) return Buffer.from(network);
@@ -43,7 +49,9 @@ export async function releaseAt(url: string): Promise<Buffer | undefined> {
   const bundle = BUNDLE.exec(url)?.[1];
   if (bundle !== undefined) return archiveOf(`kubernetes/${bundle}/bin`, BUNDLES[bundle]!);
   const [, version = "", folder] = PLACE.exec(url) ?? [];
-  return folder === undefined ? undefined : archiveOf(folder, ["etcd", "etcdctl", "etcdutl"], isEtcdMinor(minorOf(version)) ? version : undefined, README);
+  return folder === undefined
+    ? undefined
+    : archiveOf(folder, ["etcd", "etcdctl", "etcdutl"], isEtcdMinor(minorOf(version)) ? version : substitute(version), README);
 }
 
 async function archiveOf(folder: string, programs: readonly string[], version?: string, readme?: string): Promise<Buffer> {

@@ -4,7 +4,7 @@ import { pause } from "../../../../ground/platform/pause.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { Arguments } from "../../../../programs/text/getopt.ts";
 import { CURL_VERSION, WebError } from "../../web/request.ts";
-import type { Commands, ShellCommand } from "../command.ts";
+import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { type Given, readGiven, OPTIONS } from "./given.ts";
 import { Report } from "./report.ts";
 import { transfer } from "./transfer.ts";
@@ -22,13 +22,19 @@ function problemOf(options: Arguments, { status }: Report, failure: WebError | u
   return failure !== undefined && options.has("retry-all-errors") ? "(retrying all errors)" : undefined;
 }
 
+function substituteEtcd(unavailable: string, shell: ShellControl): string {
+  const version = shell.host.versionOf("etcd");
+  shell.remark(`etcd ${unavailable} is not available in the lab: the programs in this archive run as ${version}`);
+  return version;
+}
+
 /** @returns the exit code */
-async function fetched(address: string, target: string | undefined, given: Given, io: ProgramIo): Promise<number> {
+async function fetched(address: string, target: string | undefined, given: Given, io: ProgramIo, shell: ShellControl): Promise<number> {
   const { options } = given;
   const until = performance.now() + (Number(options.value("retry-max-time") ?? 0) * 1000 || Infinity);
   for (let left = Number(options.value("retry") ?? 0), growing = 1; ; left--, growing = Math.min(2 * growing, DELAY_MAX_S)) {
     const report = new Report();
-    const failure = await transfer(address, target, given, report, io).then(
+    const failure = await transfer(address, target, given, report, io, (version) => substituteEtcd(version, shell)).then(
       () => undefined,
       (error: unknown) => (error instanceof WebError && !io.signal.aborted ? error : Promise.reject(error as Error)),
     );
@@ -51,7 +57,7 @@ function misuseOf({ unknown, incomplete }: Arguments, addresses: readonly string
   return addresses.length === 0 ? "(2) no URL specified" : undefined;
 }
 
-const curl: ShellCommand = async (io) => {
+const curl: ShellCommand = async (io, shell) => {
   const options = new Arguments(io.argv, OPTIONS);
   if (options.has("version")) {
     io.stdout.write(`curl ${CURL_VERSION} (Quorum Lab)\nProtocols: http https\n`);
@@ -76,7 +82,7 @@ const curl: ShellCommand = async (io) => {
   let code = 0;
   for (const [at, address] of addresses.entries()) {
     const name = targets[at] && (targets[at].value ?? lastName(address));
-    code = await fetched(address, name === undefined || name === "-" ? name : posix.join(options.value("output-dir") ?? "", name), given, io);
+    code = await fetched(address, name === undefined || name === "-" ? name : posix.join(options.value("output-dir") ?? "", name), given, io, shell);
   }
   return code;
 };

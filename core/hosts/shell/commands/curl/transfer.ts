@@ -5,7 +5,7 @@ import { closeSync, mkdirSync } from "../../../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { writeWhole } from "../../../../programs/text/write-whole.ts";
 import { trustedAuthorities } from "../../../../programs/trusted-authorities.ts";
-import { releaseAt } from "../../web/releases.ts";
+import { type EtcdSubstitute, releaseAt } from "../../web/releases.ts";
 import { send, WebError } from "../../web/request.ts";
 import { openMade } from "../made.ts";
 import type { Given } from "./given.ts";
@@ -51,12 +51,19 @@ class Sink {
 }
 
 /** @param target a file's name; undefined: the standard output @throws WebError */
-export async function transfer(address: string, target: string | undefined, given: Given, report: Report, io: ProgramIo): Promise<void> {
+export async function transfer(
+  address: string,
+  target: string | undefined,
+  given: Given,
+  report: Report,
+  io: ProgramIo,
+  substitute: EtcdSubstitute,
+): Promise<void> {
   const { options } = given;
   const body = new Sink(target ?? "-", io, options.has("create-dirs"));
   const heads = new Sink(options.value("dump-header") ?? "/dev/null", io);
   try {
-    const release = await releaseAt(address);
+    const release = await releaseAt(address, substitute);
     if (release !== undefined) {
       if (target === undefined && io.stdout.isTerminal) throw new WebError(23, 'binary output can mess up your terminal; use "--output FILE"');
       Object.assign(report, { status: 200, received: release.length, url: address });
