@@ -6,6 +6,7 @@ import { ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
 import { KubeconfigError, readAccess } from "../../kubernetes/client/kubeconfig.ts";
 import { type Availability, type Outage, outagesOf, type RequestResult } from "./availability.ts";
 import { apiserverUrl, type Host, KubernetesClients } from "./kubernetes-clients.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 const INTERVAL_MS = 500;
 
@@ -90,7 +91,7 @@ function reasonOf(server: string, { message }: Error): string {
 function loadBalancerOf(home: Host, controlPlanes: readonly Host[]): string | undefined {
   let server: string;
   try {
-    ({ server } = readAccess(ROOT_CONFIG, (path) => readFileSync(home.files.real(path), "utf8")));
+    ({ server } = readAccess(ROOT_CONFIG, (path) => decodeYaml(readFileSync(home.files.real(path)))));
   } catch (error) {
     if (error instanceof KubeconfigError) return undefined;
     throw error;

@@ -23,6 +23,7 @@ import { Klog } from "../kubelet/klog.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 import { partFlags, StartProblem } from "./flags.ts";
 import { withConfiguration } from "./scheduler-configuration.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 export const ELECTED_PORTS = { "kube-scheduler": 10_259, "kube-controller-manager": 10_257 } as const;
 export type ElectedName = keyof typeof ELECTED_PORTS;
@@ -57,7 +58,7 @@ export class ElectedPart implements RunningService {
   private leader: Leader | undefined;
   private cluster: Cluster | undefined;
   private over = false;
-  private readonly read = (path: string): string => readFileSync(this.options.tree.real(path, this.options.cwd), "utf8");
+  private readonly read = (path: string): string => decodeYaml(readFileSync(this.options.tree.real(path, this.options.cwd)));
 
   constructor(private readonly options: ElectedOptions) {
     this.pid = options.pid;

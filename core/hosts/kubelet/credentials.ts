@@ -12,6 +12,7 @@ import type { KeyPair } from "./certificate-request.ts";
 import { expiredAt, loadPair, storePair } from "./certificate-store.ts";
 import type { Klog } from "./klog.ts";
 import type { KubeletSettings } from "./settings.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 export interface Credentials {
   readonly access: Access;
@@ -19,7 +20,7 @@ export interface Credentials {
   readonly isBootstrap: boolean;
 }
 
-const accessIn = (tree: FileTree, file: string): Access => readAccess(file, (path) => readFileSync(tree.real(path), "utf8"));
+const accessIn = (tree: FileTree, file: string): Access => readAccess(file, (path) => decodeYaml(readFileSync(tree.real(path))));
 
 /** Logs why a kubeconfig that exists cannot be used. */
 function usableAccess(file: string, tree: FileTree, now: number, log: Klog): Access | undefined {

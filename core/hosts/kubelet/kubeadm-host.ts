@@ -16,6 +16,7 @@ import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { probeFrom } from "./probe-call.ts";
 import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
 import { watchFolder } from "./watch-folder.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 /** How long a start or a stop is waited for. */
 const WAIT_MS = 45_000;
@@ -144,7 +145,7 @@ export class KubeadmHost {
     if (file === undefined) return undefined;
     let pod: StaticPod;
     try {
-      pod = readManifest(readFileSync(tree.real(file), "utf8"), file, host.hostname.toLowerCase());
+      pod = readManifest(decodeYaml(readFileSync(tree.real(file))), file, host.hostname.toLowerCase());
     } catch (error) {
       // the kubelet says what is wrong with it
       if (error instanceof ManifestError) return undefined;

@@ -9,6 +9,7 @@ import { namesAt, statAt } from "../../ground/platform/node/in-the-way.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Klog } from "./klog.ts";
 import { fullName, ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 /** fileCheckFrequency */
 const RESCAN_MS = 20_000;
@@ -155,7 +156,7 @@ export class ManifestFolder {
     if (stat.size > FILE_BYTES_MAX) throw new ManifestError(`${file}: the file is too big`);
     let text: string;
     try {
-      text = readFileSync(this.options.tree.real(file), "utf8");
+      text = decodeYaml(readFileSync(this.options.tree.real(file)));
     } catch (error) {
       // gone between two looks: the next one says so
       if ((error as NodeJS.ErrnoException).code === "ENOENT") return;

@@ -10,6 +10,7 @@ import type { HostTree } from "../files/host-tree.ts";
 import type { ManifestPlaces } from "../shell/containers.ts";
 import { UnitError } from "../shell/world.ts";
 import { folderIn, readConfig } from "./settings.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 export class Manifests {
   constructor(
@@ -51,7 +52,7 @@ export class Manifests {
 
   private folder(): string {
     try {
-      return folderIn(readConfig(readFileSync(this.tree.real(KUBELET_CONFIG), "utf8"))) || MANIFESTS;
+      return folderIn(readConfig(decodeYaml(readFileSync(this.tree.real(KUBELET_CONFIG))))) || MANIFESTS;
     } catch {
       // a kubelet without a configuration does not start, which its journal says
       return MANIFESTS;

@@ -5,6 +5,7 @@ import { at, textAt } from "../../kubernetes/server/kube-object.ts";
 import { partFlags, StartProblem } from "../control-plane/flags.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { SWAPS } from "../shell/kernel/settings.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 export interface KubeletSettings {
   /** "": the host's name */
@@ -42,7 +43,7 @@ export function kubeletSettings(args: readonly string[], tree: FileTree, runtime
   const file = flags.get("config");
   let config: unknown;
   try {
-    config = file === undefined ? {} : readConfig(readFileSync(tree.real(file), "utf8"));
+    config = file === undefined ? {} : readConfig(decodeYaml(readFileSync(tree.real(file))));
   } catch (error) {
     const missing = `failed to read kubelet config file "${file!}", error: open ${file!}: no such file or directory`;
     const why = (error as NodeJS.ErrnoException).code === "ENOENT" ? missing : tree.shownText((error as Error).message);

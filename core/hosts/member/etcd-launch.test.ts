@@ -38,6 +38,12 @@ describe("an etcd command line of a host", () => {
     ]);
     expect(env).toEqual({ ETCD_CERT_FILE: `${tree.root}/etc/c`, ETCD_NAME: "x" });
   });
+  it("gets real paths for the keys of --auth-token and for the old --log-output", () => {
+    const token = (root: string): string => `jwt,pub-key=${root}/etc/jwt.pub,priv-key=${root}/etc/jwt.key,sign-method=RS256`;
+    const { args, env } = realCommand(["--auth-token", token(""), "--log-output=stderr,/etc/log"], { ETCD_AUTH_TOKEN: token("") }, tree, "/", "");
+    expect(args.slice(0, 2)).toEqual([`--auth-token=${token(tree.root)}`, `--log-output=stderr,${tree.root}/etc/log`]);
+    expect(env).toEqual({ ETCD_AUTH_TOKEN: token(tree.root) });
+  });
   it("gets a copy of its config file with real paths in it", () => {
     const { args } = realCommand(["--config-file", "etc/etcd.yml"], {}, tree, "/", join(folder, "run", "copy.yml"));
     expect(args).toEqual([`--config-file=${join(folder, "run", "copy.yml")}`]);

@@ -7,6 +7,7 @@ import { dirname } from "node:path";
 import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
 import type { HostFiles } from "../shell/world.ts";
 import { accessSync, constants } from "../../ground/platform/rights/fs.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 /** Flags of etcd whose value is a path. */
 const PATH_FLAGS = new Set([
@@ -29,8 +30,11 @@ const PATH_FLAGS = new Set([
   "discovery-cacert",
 ]);
 
-/** A list whose items are paths, or one of these words. */
-const LOG_OUTPUTS = "log-outputs";
+/** A list of options, of which `pub-key` and `priv-key` are paths. */
+const AUTH_TOKEN = "auth-token";
+
+/** Lists whose items are paths, or one of these words. */
+const LOG_OUTPUTS: ReadonlySet<string> = new Set(["log-outputs", "log-output"]);
 const OUTPUT_WORDS: ReadonlySet<string> = new Set(["", "default", "stdout", "stderr", "systemd/journal"]);
 
 export interface EtcdCommand {
@@ -50,20 +54,13 @@ export function realCommand(args: readonly string[], env: Readonly<Record<string
     const word = args[at]!;
     const match = /^--?([a-z0-9-]+)(?:=(.*))?$/s.exec(word);
     const name = match?.[1] ?? "";
-    if (!PATH_FLAGS.has(name) && name !== "config-file" && name !== LOG_OUTPUTS) {
+    if (!hasPaths(name) && name !== "config-file") {
       real.push(word);
       continue;
     }
     const value = match?.[2] ?? args[++at];
     if (value === undefined) real.push(word);
-    else if (name === LOG_OUTPUTS)
-      real.push(
-        `--${name}=${value
-          .split(",")
-          .map((one) => realOutput(one, tree, cwd))
-          .join(",")}`,
-      );
-    else real.push(`--${name}=${name === "config-file" ? realConfig(value, tree, cwd, configCopy) : realPath(value, tree, cwd)}`);
+    else real.push(`--${name}=${name === "config-file" ? realConfig(value, tree, cwd, configCopy) : realValue(name, value, tree, cwd)}`);
   }
   // the playbook's ETCDCTL_API=2 works on every member of a lab, unless its command line says otherwise
   const says = (name: string): boolean => flagOf(args, name) !== undefined || `ETCD_${name.toUpperCase().replaceAll("-", "_")}` in env;
@@ -71,12 +68,7 @@ export function realCommand(args: readonly string[], env: Readonly<Record<string
   const realEnv: Record<string, string> = { ...env };
   for (const [name, value] of Object.entries(env)) {
     const flag = name.startsWith("ETCD_") ? name.slice(5).toLowerCase().replaceAll("_", "-") : "";
-    if (PATH_FLAGS.has(flag)) realEnv[name] = realPath(value, tree, cwd);
-    else if (flag === LOG_OUTPUTS)
-      realEnv[name] = value
-        .split(",")
-        .map((one) => realOutput(one, tree, cwd))
-        .join(",");
+    if (hasPaths(flag)) realEnv[name] = realValue(flag, value, tree, cwd);
     else if (flag === "config-file") realEnv[name] = realConfig(value, tree, cwd, configCopy);
   }
   return { args: real, env: realEnv, config: flagOf(args, "config-file") ?? env["ETCD_CONFIG_FILE"] };
@@ -89,6 +81,18 @@ function flagOf(args: readonly string[], name: string): string | undefined {
     if (match !== null) return match[1] ?? args[at + 1] ?? "";
   }
   return undefined;
+}
+
+const hasPaths = (flag: string): boolean => PATH_FLAGS.has(flag) || LOG_OUTPUTS.has(flag) || flag === AUTH_TOKEN;
+
+/** The value of a flag that has paths, with real ones. */
+function realValue(flag: string, value: string, tree: HostFiles, cwd: string): string {
+  if (flag === AUTH_TOKEN) return value.replace(/(?<=,(?:pub|priv)-key=)[^,]+/g, (path) => tree.real(path, cwd));
+  if (!LOG_OUTPUTS.has(flag)) return realPath(value, tree, cwd);
+  return value
+    .split(",")
+    .map((one) => realOutput(one, tree, cwd))
+    .join(",");
 }
 
 function realPath(value: string, tree: HostFiles, cwd: string): string {
@@ -105,7 +109,7 @@ function realConfig(value: string, tree: HostFiles, cwd: string, copy: string): 
   let text: string;
   try {
     accessSync(source, constants.R_OK);
-    text = readFileSync(source, "utf8");
+    text = decodeYaml(readFileSync(source));
   } catch {
     return source;
   }
@@ -147,8 +151,8 @@ function isConfig(value: unknown): value is Config {
 function withRealPaths(config: Config, tree: HostFiles, cwd: string): Config {
   const real = (name: string, value: unknown): unknown => {
     // in the block discovery-config they are cert, key and cacert
-    if (typeof value === "string" && (PATH_FLAGS.has(name) || PATH_FLAGS.has(`discovery-${name}`))) return realPath(value, tree, cwd);
-    if (name === LOG_OUTPUTS && Array.isArray(value)) return value.map((one) => (typeof one === "string" ? realOutput(one, tree, cwd) : (one as unknown)));
+    if (typeof value === "string" && (hasPaths(name) || PATH_FLAGS.has(`discovery-${name}`))) return realValue(name, value, tree, cwd);
+    if (LOG_OUTPUTS.has(name) && Array.isArray(value)) return value.map((one) => (typeof one === "string" ? realOutput(one, tree, cwd) : (one as unknown)));
     return isConfig(value) ? withRealPaths(value, tree, cwd) : value;
   };
   return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, real(name, value)]));
@@ -192,7 +196,7 @@ export function dataDirectoryOf(args: readonly string[], env: Readonly<Record<st
 
 function readText(path: string): string {
   try {
-    return readFileSync(path, "utf8");
+    return decodeYaml(readFileSync(path));
   } catch {
     return "";
   }

@@ -4,6 +4,7 @@ import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
 import type { MemberConfiguration, Setting } from "../contract/member-page.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import { parseUnit } from "../../hosts/units/unit-file.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 /** etcd's first line with what it runs with. */
 const STARTING = "starting an etcd server";
@@ -46,7 +47,7 @@ function flagsOf(words: readonly string[]): Setting[] {
 function fileSettings(real: string): Setting[] {
   let value: unknown;
   try {
-    value = parseEtcdYaml(readFileSync(real, "utf8"));
+    value = parseEtcdYaml(decodeYaml(readFileSync(real)));
   } catch {
     // etcd itself will say what is wrong with the file; here it sets nothing
     return [];

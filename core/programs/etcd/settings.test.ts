@@ -74,11 +74,19 @@ describe("configuration file", () => {
     folder = mkdtempSync(join(tmpdir(), "etcd-config-"));
   });
   afterEach(() => rmSync(folder, { recursive: true }));
-  const read = (text: string): Promise<Settings> => {
+  const read = (text: string | Buffer): Promise<Settings> => {
     const path = join(folder, "etcd.conf.yml");
     writeFileSync(path, text);
     return readConfigFile(path).then(({ values }) => settingsOf(new FlagValues(values, true)));
   };
+
+  it.each([
+    ["UTF-16LE", Buffer.from("\ufeffname: grün\r\n", "utf16le")],
+    ["UTF-16BE", Buffer.from("\ufeffname: grün\n", "utf16le").swap16()],
+    ["CR line ends after a comment", Buffer.from("# a comment\rname: grün\r")],
+  ])("is read in %s", async (_what, bytes) => {
+    expect((await read(bytes)).member.name).toBe("grün");
+  });
 
   it("has the flags' names as keys, durations in nanoseconds, lists of log outputs", async () => {
     const { member } = await read(

@@ -9,6 +9,7 @@ import { SettingsError } from "./settings.ts";
 import { ValueError } from "./values.ts";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
 import { unreadWords } from "../../ground/platform/system-words.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 /** Something to tell once a logger stands. */
 export interface Note {
@@ -164,7 +165,7 @@ async function readYaml(text: string): Promise<unknown> {
 export async function readConfigFile(path: string): Promise<Source> {
   let text: string;
   try {
-    text = readFileSync(path, "utf8");
+    text = decodeYaml(readFileSync(path));
   } catch (error) {
     throw new SettingsError(unreadWords(path, error), { cause: error });
   }

@@ -17,6 +17,7 @@ import { parseDuration } from "../go/duration.ts";
 import { type EtcdOverrides, parseOverrides } from "./etcd-overrides.ts";
 import { FlagError, type FlagName, type FlagValues, isTrue } from "./flags.ts";
 import { pluginsOf } from "./admission.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 export interface Settings {
   readonly etcd: {
@@ -139,7 +140,7 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
     ips,
     nodePorts: rangeOf(flags, "service-node-port-range", NodePorts),
     eventTtlS: Math.floor(duration(flags, "event-ttl") / 1000),
-    encryption: encryption === "" ? noEncryption : parseEncryptionConfig(readTlsFile(encryption).toString("utf8")),
+    encryption: encryption === "" ? noEncryption : parseEncryptionConfig(decodeYaml(readTlsFile(encryption))),
     watchCache: isTrue(flags["watch-cache"]),
     controllers: isTrue(flags["quorum-lab-controllers"]),
     node: flags["quorum-lab-node"] === "" ? hostname().toLowerCase() : flags["quorum-lab-node"],
@@ -227,7 +228,7 @@ function publicKeys(text: Buffer): KeyObject[] {
 async function auditPolicyOf(file: string): Promise<AuditPolicy | undefined> {
   if (file === "") return undefined;
   try {
-    return auditPolicy((await import("yaml")).parse(readFileSync(file, "utf8")));
+    return auditPolicy((await import("yaml")).parse(decodeYaml(readFileSync(file))));
   } catch (error) {
     if (!(error instanceof AuditPolicyError) && (error as NodeJS.ErrnoException).code === undefined && (error as Error).name !== "YAMLParseError") throw error;
     throw new FlagError(`loading audit policy file: failed to read file path "${file}": ${(error as Error).message}`, { cause: error });

@@ -7,6 +7,7 @@ import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../ground/platform/k
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../program.ts";
 import { hostTime } from "../host-time.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 /** Ends kubeadm, in its own words. */
 export class KubeadmError extends Error {
@@ -66,8 +67,13 @@ export class Machine {
 
   /** @throws the system's error */
   read(path: string): string {
+    return decodeYaml(this.readBytes(path));
+  }
+
+  /** @throws the system's error */
+  readBytes(path: string): Buffer {
     const placed = this.io.path(this.placed(path));
-    return readFileSync(existsSync(placed) ? placed : this.io.path(path), "utf8");
+    return readFileSync(existsSync(placed) ? placed : this.io.path(path));
   }
 
   write(path: string, text: string, mode = 0o644): void {

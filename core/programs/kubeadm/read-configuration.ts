@@ -97,6 +97,9 @@ export function documentsOf(machine: Machine, flags: FlagSet, strict = false): D
   const mixed = [...flags.names()].filter((name) => flags.changed(name) && !BESIDE_CONFIG.test(name));
   if (mixed.length > 0) throw new KubeadmError(`can not mix '--config' with arguments [${mixed.sort().join(" ")}]`);
   if (!machine.has(file)) throw new KubeadmError(`unable to read config from ${JSON.stringify(file)} : open ${file}: no such file or directory`);
+  // Real kubeadm splits this file into lines before it decodes it, which cuts the last character of little-endian UTF-16 in half.
+  if (machine.readBytes(file).toString("hex", 0, 2) === "fffe")
+    throw new KubeadmError("could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: incomplete UTF-16 character");
   return readDocuments(
     machine.read(file),
     (line) => machine.warn(`W${new Date().toISOString().replace(/^\d+-(\d+)-(\d+)T(.*)Z/, "$1$2 $3000")}       1 common.go:101] ${line}`),

@@ -9,6 +9,7 @@ import { klogLine } from "./connection/klog.ts";
 import { type Kubeconfig, readKubeconfig } from "./connection/kubeconfig.ts";
 import { type Target, targetOf } from "./connection/target.ts";
 import { KubectlError, usageError } from "./failures.ts";
+import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
 
 export class Session {
   private made: { readonly config: Kubeconfig; readonly target: Target; readonly client: ApiClient; readonly discovery: Discovery } | undefined;
@@ -81,7 +82,7 @@ export class Session {
   async readStdin(): Promise<string> {
     const parts: Buffer[] = [];
     for await (const chunk of this.io.stdin) parts.push(chunk);
-    return Buffer.concat(parts).toString("utf8");
+    return decodeYaml(Buffer.concat(parts));
   }
 
   close(): void {

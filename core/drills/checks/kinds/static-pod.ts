@@ -2,6 +2,7 @@ import { parse } from "yaml";
 import type { CheckKind } from "../kind.ts";
 import { complaint, valueAt, words } from "../kubectl.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
+import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
 
 const MANIFESTS = "/etc/kubernetes/manifests";
 
@@ -12,7 +13,7 @@ const evaluate: Evaluate = async (args, eyes) => {
   const wanted = args.has("running") ? args.flag("running") : true;
   if (text === undefined && wanted) return bad(`${host} has no manifest for ${name}`);
   if (text !== undefined && args.has("volume")) {
-    const volumes = valueAt(parse(text.toString()), "spec.volumes");
+    const volumes = valueAt(parse(decodeYaml(text)), "spec.volumes");
     const volume = (Array.isArray(volumes) ? (volumes as unknown[]) : []).find((one) => valueAt(one, "name") === args.text("volume"));
     const path = words(valueAt(volume, "hostPath.path"));
     if (args.has("at") && path !== args.text("at"))

@@ -11,6 +11,7 @@ import { yamlText } from "../output/yaml.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { goWords, unreadWords } from "../../../ground/platform/system-words.ts";
 import { whyAbsent } from "../../why-absent.ts";
+import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
 
 export interface Named {
   readonly name: string;
@@ -54,7 +55,7 @@ export class Kubeconfig {
   private take(file: string): void {
     let document: unknown;
     try {
-      document = parse(readFileSync(file, "utf8"));
+      document = parse(decodeYaml(readFileSync(file)));
     } catch (error) {
       const reason = goWords(error) === undefined ? (error as Error).message.split("\n")[0]! : unreadWords(this.shownPath(file), error);
       throw new KubectlError(`error loading config file "${this.shownPath(file)}": ${reason}`);

@@ -3,6 +3,7 @@ import { basename, join, posix, resolve } from "node:path";
 import { parse } from "yaml";
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../../program.ts";
+import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
 
 /** The line is for our kubectl. */
 export class NotHandedOver extends Error {
@@ -39,7 +40,7 @@ export class HandedFiles {
     if (this.kustomizations.has(real)) return real;
     this.kustomizations.add(real);
     for (const file of KUSTOMIZATIONS.map((one) => join(real, one)).filter((one) => existsSync(one))) {
-      for (const other of textsOf(readFileSync(file, "utf8"))) {
+      for (const other of textsOf(decodeYaml(readFileSync(file)))) {
         const place = resolve(real, other);
         if (posix.isAbsolute(other) || !isFolder(place)) continue;
         if (this.kustomization(posix.join(name, other)) !== place) throw new NotHandedOver(other);

@@ -9,6 +9,7 @@ import { isObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts"
 import { readdirSync, statSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProgramOutput } from "../../program.ts";
 import { goError } from "../../../ground/platform/system-words.ts";
+import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
 
 export interface Manifest {
   /** as kubectl names it: the path as typed, "STDIN" */
@@ -77,7 +78,7 @@ export async function readManifests(session: Session, names: readonly string[], 
     const sources = name === "-" ? ["STDIN"] : isUrl ? [name] : filesOf(session, name, recursive);
     if (sources.length === 0) throw new KubectlError(`error reading [${name}]: recognized file extensions are [.json .yaml .yml]`);
     for (const source of sources) {
-      const text = name === "-" ? await session.readStdin() : isUrl ? await fetched(session, name) : session.read(source).toString();
+      const text = name === "-" ? await session.readStdin() : isUrl ? await fetched(session, name) : decodeYaml(session.read(source));
       for (const document of documentsOf(text, source)) addAll(found, objectsOf(document, source, check));
     }
   }

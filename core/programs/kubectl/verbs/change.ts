@@ -13,6 +13,7 @@ import { deletedText, untilGone } from "./delete.ts";
 import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { recorded, saved } from "./last-applied.ts";
 import { change, create, patch, type PatchKind, validationOf, writeQuery } from "./write.ts";
+import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
 
 const scale: KubectlCommand = {
   name: "scale",
@@ -136,7 +137,7 @@ const patchVerb: KubectlCommand = {
     const kind = flags.string("type");
     if (!["json", "merge", "strategic"].includes(kind)) throw session.usage(`--type must be one of [json merge strategic], not ${JSON.stringify(kind)}`);
     const file = flags.string("patch-file");
-    const text = file === "" ? flags.string("patch") : session.read(file, "unable to read patch file: ").toString();
+    const text = file === "" ? flags.string("patch") : decodeYaml(session.read(file, "unable to read patch file: "));
     if (text === "") throw new KubectlError("must specify --patch or --patch-file containing the contents of the patch");
     let body: unknown;
     try {
