@@ -21,7 +21,7 @@ const AUTHORITIES = ["pki/ca", "pki/kubernetes/ca", "pki/kubernetes/front-proxy-
 const KUBEADM_AUTHORITIES = ["/etc/kubernetes/pki/ca", "/etc/kubernetes/pki/etcd/ca", "/etc/kubernetes/pki/front-proxy-ca"];
 /** On hosts: where etcd, kubeadm and kubelets have certificates, and kubeconfigs with some in them. */
 const FOLDERS = ["/etc/etcd/pki", "/etc/kubernetes/pki", "/etc/kubernetes/pki/etcd", "/etc/kubernetes", "/root/.kube", "/var/lib/kubelet/pki"];
-const FILES = /^(?:.+\.(?:crt|conf)|config|kubelet-client-current\.pem)$/;
+const FILES = /^(?:.+\.(?:crt|conf)|config|kubelet-(?:client|server)-current\.pem)$/;
 
 const PEM = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/g;
 /** in a kubeconfig, as base64 */

@@ -19,7 +19,7 @@ export const dialogsText = {
     way: "Which way",
     ahead: "Ahead",
     behind: "Behind",
-    does: "Its peers warn in their logs that their clocks drift apart (within half a minute, from one second on), and tokens with an end (JWT) are judged by it.",
+    does: "Its peers warn in their logs that their clocks drift apart (within half a minute, from one second on), and the host issues and validates certificates and tokens by this clock.",
     doesNot: "Raft, leases and timeouts do not notice: they count by a clock that only goes forward, here as in etcd. Elections and locks stay right.",
   },
   flip: {
