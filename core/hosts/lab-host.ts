@@ -30,6 +30,7 @@ import { retireWatcherUnit } from "./apiserver/apiserver-unit.ts";
 import type { SpawnMember } from "./member/member-process.ts";
 import { ServiceManager } from "./units/service-manager.ts";
 import type { RunningService } from "./units/service-runner.ts";
+import type { UnitState } from "./units/unit-state.ts";
 import { UnitFileError } from "./units/unit-file.ts";
 import { TlsError } from "../ground/tls/tls-info.ts";
 import { asUser, currentUser, ROOT } from "../ground/platform/rights/user.ts";
@@ -215,6 +216,7 @@ export class LabHostMachine implements ShellHost {
   }
 
   signal(pid: number, signal: NodeJS.Signals): boolean {
+    this.services.signalled(pid, signal);
     if (pid === this.member.pid) return this.member.signal(signal);
     return this.member.neighbour(pid)?.signal(signal) ?? this.apiservers.signal(pid, signal) ?? this.scripts.signal(pid, signal) ?? false;
   }
@@ -264,12 +266,12 @@ export class LabHostMachine implements ShellHost {
     asUser(ROOT, () => this.scripts.notify(Number(env["SYSTEMD_EXEC_PID"]), ports));
   }
 
-  /** Starts what is enabled, without waiting for it. */
-  boot(): void {
+  /** Starts what is enabled, without waiting for it. @param units those that are to be in another state */
+  boot(units: readonly UnitState[] = []): void {
     this.proc.forget();
     kernelSays(this.journal, BANNER);
     this.bootedAt = this.journal.last(KERNEL)!.at;
-    for (const started of this.services.startEnabled()) {
+    for (const started of this.services.startEnabled(units)) {
       // a unit that fails to start says so in its status and in the journal
       started.catch(() => undefined);
     }

@@ -63,10 +63,15 @@ export class Lab implements LabHost {
     this.snapshots = parts.snapshots;
   }
 
-  /** Starts what is enabled on every host, without waiting for it. */
+  /** Starts what ran when the lab was closed (in a new lab, what is enabled), without waiting for it. */
   start(): void {
-    for (const host of this.hosts) host.boot();
+    this.parts.keeper.boot();
     this.parts.founding?.begin();
+  }
+
+  /** Resolves when the faults that need a running program, such as a paused member, are in force again. */
+  async whenRestored(signal?: AbortSignal): Promise<void> {
+    while (this.parts.keeper.isRestoring && signal?.aborted !== true) await new Promise<void>((resolve) => this.clock.after(POLL_MS, resolve));
   }
 
   /**
@@ -140,7 +145,8 @@ export class Lab implements LabHost {
   }
 
   private async closeAll(graceMs: number): Promise<void> {
-    const { founding, services, glances, terminals, snapshots, logs, registry, follower, keys, seen } = this.parts;
+    const { founding, services, glances, terminals, snapshots, logs, registry, follower, keys, seen, keeper } = this.parts;
+    keeper.close();
     founding?.end();
     services.end();
     this.ports.close();
@@ -155,6 +161,8 @@ export class Lab implements LabHost {
     await Promise.all(this.hosts.map((host) => host.close(graceMs)));
     seen.close();
     try {
+      // the lab may be closed before a member has started
+      for (const id of this.faults.deletedInUse()) this.faults.deleteAgain(id);
       if (graceMs > 0) this.home.remember({ usedAt: this.clock.now() });
     } catch (error) {
       // a full disk, or one that is gone: the lab is closed all the same

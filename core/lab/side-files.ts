@@ -8,8 +8,9 @@ import { OWNERS_VERSION } from "../ground/platform/rights/owners.ts";
 import { JOURNAL_VERSION } from "../hosts/units/journal.ts";
 import { laterFormat } from "./contract/later-format.ts";
 import { readAt } from "./disk/weak-spots.ts";
-import { FAULTS_FILE, FAULTS_VERSION } from "./faults/file-faults.ts";
+import { FAULTS_FILE, FAULTS_VERSION } from "./faults/undo-records.ts";
 import { LabFolderError } from "./library/lab-file.ts";
+import { STATE_FILE, STATE_VERSION } from "./opening/state-file.ts";
 
 /** The version is the first field, so that it can be read whatever a later format puts behind it. */
 const HEAD = /^[\s[]*\{\s*"version":\s*(\d+)/;
@@ -20,6 +21,7 @@ export function refuseLaterSideFiles(folder: string): void {
   for (const path of filesIn(join(folder, "journal"))) refuseLater(path, JOURNAL_VERSION);
   for (const path of filesIn(join(folder, "owners"))) refuseLater(path, OWNERS_VERSION);
   if (existsSync(join(folder, FAULTS_FILE))) refuseLater(join(folder, FAULTS_FILE), FAULTS_VERSION);
+  if (existsSync(join(folder, STATE_FILE))) refuseLater(join(folder, STATE_FILE), STATE_VERSION);
 }
 
 function filesIn(folder: string): string[] {

@@ -91,7 +91,7 @@ export const labsText = {
   createGo: "Create",
   creating: "Creating the lab.",
   cloneTitle: (name: string) => `Clone ${name}`,
-  cloneHint: "A copy of all its hosts: files, data, certificates, history. It gets addresses of its own, and keeps the cluster's and members' ids.",
+  cloneHint: "A copy of all its hosts: files, data, certificates, history, faults. It gets addresses of its own, and keeps the cluster's and members' ids.",
   cloneGo: "Clone",
   cloning: "Copying the lab's files.",
   stopFirst: (name: string) =>
@@ -111,6 +111,8 @@ export const labsText = {
   importHint: "Every file is checked against the list in it. Nothing is taken that would lie outside the new lab.",
   importGo: "Open",
   importing: "Unpacking and checking.",
+  importingShare: (share: number) => `Unpacking and checking: ${Math.floor(share * 100)}%`,
+  cancel: "Cancel",
   deleteTitle: (name: string) => `Delete ${name}`,
   deleteHint: (folder: string) => `${folder} and everything in it goes for good: data, snapshots, certificates, history.`,
   deleteConfirm: (name: string) => `Type ${name} to go on`,

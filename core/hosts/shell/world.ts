@@ -286,6 +286,9 @@ export interface FaultDesk {
   pause(host: string): void;
   resume(host: string): void;
   list(): readonly FaultRow[];
-  undo(id: string): void;
+  /** @returns "" or a remark. A fault that cannot be undone stays in the list */
+  undo(id: string): string;
+  /** takes a file fault off the list, and leaves the files as they are */
+  forget(id: string): void;
   heal(): void;
 }

@@ -2,6 +2,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import { decodeText } from "../../ground/platform/decode-text.ts";
 import type { JournalDesk, JournalLine } from "../shell/world.ts";
 
 export const JOURNAL_VERSION = 1;
@@ -79,7 +80,7 @@ export class Journal implements JournalDesk {
 function load(file: string): JournalLine[] {
   if (!existsSync(file)) return [];
   const lines: JournalLine[] = [];
-  for (const text of readFileSync(file, "utf8").split("\n")) {
+  for (const text of decodeText(readFileSync(file)).split("\n")) {
     if (!text.endsWith("}")) continue;
     try {
       const { version: _, ...line } = JSON.parse(text) as JournalLine & { version?: number };

@@ -10,6 +10,7 @@ import { parseTimer } from "./timer-file.ts";
 import { TimerUnit } from "./timer-unit.ts";
 import { parseUnit, type UnitFile } from "./unit-file.ts";
 import { KINDS, TRANSIENT, UnitFolder, type UnitSource } from "./unit-folder.ts";
+import type { UnitState } from "./unit-state.ts";
 
 /** What a unit knows of itself, without a look at its files. */
 export type LoadedUnit = ReturnType<HostUnit["status"]>;
@@ -29,6 +30,11 @@ export class ServiceManager implements ServiceDesk {
   private readonly units = new Map<string, HostUnit>();
   private readonly folder: UnitFolder;
   private place: UnitPlace;
+  /**
+   * Units that were stopped or killed on the host since their last start, with the signal. A process that this machine kills, as at its shutdown,
+   * is not among them, and starts again with the lab.
+   */
+  private readonly interrupted = new Map<string, NodeJS.Signals | undefined>();
 
   constructor(private readonly options: ServiceManagerOptions) {
     this.folder = new UnitFolder(options.tree);
@@ -84,9 +90,10 @@ export class ServiceManager implements ServiceDesk {
     return parseUnit(own!.text, ...dropIns.map(({ text }) => text));
   }
 
-  async start(name: string): Promise<void> {
+  /** @param except units that are not started along with it */
+  async start(name: string, except: readonly string[] = []): Promise<void> {
     const unit = this.find(name);
-    for (const needed of unit.needs) {
+    for (const needed of unit.needs.filter((one) => !except.includes(one))) {
       const other = this.units.get(needed);
       // what a unit merely wants may fail, and then it is started all the same
       if (other !== undefined && other !== unit && other.activity === "inactive") await other.start().catch(() => undefined);
@@ -95,7 +102,9 @@ export class ServiceManager implements ServiceDesk {
   }
 
   async stop(name: string): Promise<void> {
-    await this.find(name).stop();
+    const unit = this.find(name);
+    this.interrupted.set(unit.name, undefined);
+    await unit.stop();
   }
 
   async restart(name: string): Promise<void> {
@@ -108,6 +117,30 @@ export class ServiceManager implements ServiceDesk {
   kill(name: string, signal: NodeJS.Signals): void {
     const unit = this.find(name);
     if (!unit.kill(signal)) throw new UnitError(1, `Failed to kill unit ${unit.name}: No main process to kill`);
+    this.interrupted.set(unit.name, signal);
+  }
+
+  /** Somebody on the host sends a signal to this process. */
+  signalled(pid: number, signal: NodeJS.Signals): void {
+    for (const unit of this.loaded()) if (unit.pid === pid) this.interrupted.set(unit.name, signal);
+  }
+
+  /** The units that a boot would not leave as they are now. */
+  states(): UnitState[] {
+    const units = [...this.units.values()].filter(({ source }) => !source.file.startsWith(`${TRANSIENT}/`));
+    // a job is not run a second time
+    const isJob = (unit: HostUnit): boolean =>
+      (unit instanceof ServiceUnit && unit.isOneshot) || units.some((timer) => timer instanceof TimerUnit && timer.triggers === unit.name);
+    return units.flatMap((unit): UnitState[] => {
+      const { name, activity, result, outcome = "" } = unit.status();
+      const signal = this.interrupted.get(name);
+      const ending = signal !== undefined && unit instanceof ServiceUnit ? unit.stateAfter(signal) : undefined;
+      if (ending !== undefined) return [ending];
+      if (activity === "active" || activity === "activating")
+        return isJob(unit) || this.folder.enabled(name) ? [] : [{ name, activity: "active", result: "", outcome: "" }];
+      if (!this.interrupted.has(name)) return [];
+      return [activity === "failed" ? { name, activity, result, outcome } : { name, activity: "inactive", result: "", outcome: "" }];
+    });
   }
 
   setEnabled(name: string, enabled: boolean): readonly string[] {
@@ -161,13 +194,21 @@ export class ServiceManager implements ServiceDesk {
   beginAnew(): void {
     this.place = { ...this.place, bootedAt: this.options.clock.now() };
     this.units.clear();
+    this.interrupted.clear();
     this.folder.forget();
     this.reload();
   }
 
-  /** Starts what is enabled. */
-  startEnabled(): Promise<void>[] {
-    return [...this.units.values()].filter((unit) => this.folder.enabled(unit.name)).map((unit) => this.start(unit.name));
+  /** Starts what is enabled. @param states from `states`: these units are left as they were */
+  startEnabled(states: readonly UnitState[] = []): Promise<void>[] {
+    for (const { name, activity, result, outcome } of states) {
+      const unit = this.units.get(name);
+      if (activity !== "active") this.interrupted.set(name, undefined);
+      if (activity === "failed" && unit instanceof ServiceUnit) unit.fail(result, outcome);
+    }
+    const stopped = states.filter(({ activity }) => activity !== "active").map(({ name }) => name);
+    const wanted = [...this.units.keys()].filter((name) => this.folder.enabled(name) || states.some((state) => state.name === name));
+    return wanted.filter((name) => !stopped.includes(name)).map((name) => this.start(name, stopped));
   }
 
   /** Ends everything. @param graceMs how long each may take; 0 kills at once. @param spared a unit that goes on */
@@ -180,6 +221,7 @@ export class ServiceManager implements ServiceDesk {
   }
 
   private turned(unit: HostUnit, previous: UnitActivity): void {
+    if (unit.activity !== previous && (unit.activity === "activating" || unit.activity === "active")) this.interrupted.delete(unit.name);
     for (const other of this.units.values()) if (other instanceof TimerUnit && other.triggers === unit.name) other.unitTurned();
     this.options.onChange(unit.status(), previous);
     // it may be about to start again

@@ -7,6 +7,7 @@ import { restarts, endText, isClean } from "./service-end.ts";
 import type { RunningService, ServiceEnd } from "./service-runner.ts";
 import { type ExecLine, expandWords, parseEnvironmentFile, parseUnit, type UnitFile } from "./unit-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
+import type { UnitState } from "./unit-state.ts";
 import { ROOT } from "../../ground/platform/rights/user.ts";
 import { statAt } from "../../ground/platform/node/in-the-way.ts";
 import { type FailedStep, prepareUser } from "./unit-user.ts";
@@ -59,6 +60,9 @@ export class ServiceUnit implements HostUnit {
   }
   get needs(): readonly string[] {
     return this.file.needs;
+  }
+  get isOneshot(): boolean {
+    return this.file.type === "oneshot";
   }
   get busy(): boolean {
     return this.running !== undefined || this.job !== undefined;
@@ -135,6 +139,16 @@ export class ServiceUnit implements HostUnit {
 
   kill(signal: NodeJS.Signals): boolean {
     return this.running?.signal(signal) === true;
+  }
+
+  /** What it will be once its process has exited on this signal; undefined if it will go on, be restarted, or has exited already. */
+  stateAfter(signal: NodeJS.Signals): UnitState | undefined {
+    const end = { code: null, signal, failure: "" };
+    if (this.running === undefined || !["SIGKILL", "SIGTERM", "SIGINT"].includes(signal) || restarts(this.file.restart, end)) return undefined;
+    const { name } = this;
+    return signal === "SIGKILL"
+      ? { name, activity: "failed", result: endText(end), outcome: "signal" }
+      : { name, activity: "inactive", result: "", outcome: "" };
   }
 
   resetFailed(): void {
@@ -353,7 +367,7 @@ export class ServiceUnit implements HostUnit {
     await Promise.resolve();
   }
 
-  private fail(result: string, outcome: string): void {
+  fail(result: string, outcome: string): void {
     this.result = result;
     this.outcome = outcome;
     this.turn("failed", "failed");

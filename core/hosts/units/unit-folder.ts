@@ -3,7 +3,7 @@
  * that say what is enabled, and links to /dev/null that mask (systemd.unit(5)).
  */
 import { mkdirSync, readFileSync, rmSync, type Stats } from "node:fs";
-import { lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
+import { lstatSync, symlinkSync } from "../../ground/platform/node/links.ts";
 import { namesAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { HostTree } from "../files/host-tree.ts";
 
@@ -115,7 +115,7 @@ export class UnitFolder {
   }
 
   private masks(file: string): boolean {
-    return this.stat(file)?.isSymbolicLink() === true && readlinkSync(this.place(file)) === "/dev/null";
+    return this.stat(file)?.isSymbolicLink() === true && unlessInTheWay(() => this.tree.real(file) === this.tree.real("/dev/null")) === true;
   }
 
   private isThere(file: string): boolean {

@@ -4,6 +4,7 @@
  */
 import { mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
+import { decodeText } from "../../ground/platform/decode-text.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import { laterFormat } from "../contract/later-format.ts";
 
@@ -30,7 +31,7 @@ export class WindowSettings {
 
   private read(): string {
     try {
-      return readFileSync(this.file, "utf8");
+      return decodeText(readFileSync(this.file));
     } catch {
       // nor can it be read: a window opens all the same, as on its first day
       return "";

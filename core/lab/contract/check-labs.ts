@@ -49,6 +49,8 @@ export const labsChecks: { readonly [K in keyof LabsCommands]: (args: unknown) =
   "labs.delete": record<Args<"labs.delete">>({ id: labId, confirm: anyText(1000) }),
   "labs.save": record<Args<"labs.save">>({ id: labId, stopFirst: truth }),
   "labs.import": record<Args<"labs.import">>({ path: absolute, name: nameOrNone }),
+  "labs.importProgress": record<Args<"labs.importProgress">>({}),
+  "labs.cancelImport": record<Args<"labs.cancelImport">>({}),
   "labs.open": record<Args<"labs.open">>({ id: shownId, left: oneOf("runs", "stops") }),
   "labs.beginTour": record<Args<"labs.beginTour">>({ shape }),
   "labs.endTour": record<Args<"labs.endTour">>({}),

@@ -146,6 +146,12 @@ export function isPassingLab(id: string): boolean {
 /** What becomes of the lab that a window leaves. */
 export type LeftLab = "runs" | "stops";
 
+/** Bytes of a saved lab's files; both are 0 until its manifest has been read. */
+export interface ImportProgress {
+  readonly done: number;
+  readonly total: number;
+}
+
 export interface LabsCommands {
   "labs.list": { args: Record<string, never>; reply: { labs: readonly LabSummary[]; folder: string; saved: string } };
   "labs.create": { args: { name: string; shape: LabShape }; reply: { id: string } };
@@ -161,6 +167,10 @@ export interface LabsCommands {
   "labs.save": { args: { id: string; stopFirst: boolean }; reply: { path: string; bytes: number } };
   /** A lab from such a file, under a name of its own choice or, with "", the one that it was saved under. */
   "labs.import": { args: { path: string; name: string }; reply: { id: string; name: string } };
+  /** Of this window's `labs.import`; null if none is running. */
+  "labs.importProgress": { args: Record<string, never>; reply: ImportProgress | null };
+  /** Makes this window's `labs.import` fail, and removes what it has unpacked. */
+  "labs.cancelImport": { args: Record<string, never>; reply: null };
   /** This window shows that lab from now on; it is started where it does not run. A snapshot of it comes before the answer. */
   "labs.open": { args: { id: string; left: LeftLab }; reply: null };
   /** Starts a lab for a tour, in place of the last one. It is deleted when the last window goes from it to another, or with `labs.endTour`. */

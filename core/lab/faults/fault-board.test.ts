@@ -28,7 +28,7 @@ describe("the board of faults", () => {
     faults.slowMotion(2);
     expect(faults.list()).toHaveLength(2);
     for (const wrong of [0, 1, 101, Number.NaN]) expect(() => faults.slowMotion(wrong)).toThrow("raft goes 1 to 100 times slower");
-    faults.heal();
+    for (const { id } of faults.list()) faults.undo(id);
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);
   });
   it("lets the receiver do what a sender without ears cannot", () => {
@@ -50,14 +50,14 @@ describe("the board of faults", () => {
     expect(faults.list()).toEqual([]);
     expect(() => faults.undo(fault.id)).toThrow(expect.objectContaining({ code: "unknown-fault" }));
   });
-  it("cuts an isolated member off both ways, and heals all at once", () => {
+  it("cuts an isolated member off both ways, until all its faults are undone", () => {
     const faults = board();
     faults.isolate("m2");
     faults.disk("m1", "slow-fsync", 20);
     faults.disk("m1", "disk-full", 0);
     expect(faults.list().map((fault) => fault.id)).toEqual(["cut:m2>m1", "cut:m1>m2", "cut:m2>m3", "cut:m3>m2", "slow-fsync:m1", "disk-full:m1"]);
     expect(faults.membersFaults("m1", ids, none).disk).toEqual({ fsyncDelayMs: 20, fsyncFails: false, full: true });
-    expect(faults.heal()).toHaveLength(6);
+    for (const { id } of faults.list()) faults.undo(id);
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);
   });
   it("splits the cluster, and mends what is within the side that is named", () => {

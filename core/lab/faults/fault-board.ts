@@ -1,5 +1,5 @@
 /**
- * The faults in force: set, listed, undone one by one or all at once. From them comes, for each member, the whole set that
+ * The faults in force: set, listed, undone. From them comes, for each member, the whole set that
  * it is to be told; process faults are on the board too, but are done to the process.
  */
 import { type LinkFault, type MemberFaults, noDiskFault, noLinkFault } from "../../ground/probe/faults.ts";
@@ -14,6 +14,9 @@ export const SLOW_MOTION = "slow-motion";
 export const STEP_MODE = "step-mode";
 /** What slow motion takes a message's way to last, ms: about what there is between two machines and a disk. */
 const STRETCHED_MS = 5;
+
+/** What a lab stores of a fault; its id and text follow from that. */
+export type StoredFault = Pick<ActiveFault, "kind" | "host" | "to" | "amount" | "since">;
 
 export class FaultBoard {
   private readonly faults = new Map<string, ActiveFault>();
@@ -108,6 +111,18 @@ export class FaultBoard {
     return fault;
   }
 
+  /** @throws CommandError if no such fault can be made */
+  restore({ kind, host, to, amount, since }: StoredFault): ActiveFault {
+    const make = (): ActiveFault => {
+      if (isLinkFault(kind)) return this.link(host, to, kind, amount);
+      if (kind === "clock-skew") return this.skew(host, amount);
+      if (kind === "powered-off") return this.off(host);
+      if (kind === "slow-motion") return this.slowMotion(amount);
+      return kind === "step-mode" ? this.stepMode() : this.disk(host, kind as DiskFaultKind, amount);
+    };
+    return this.keep({ ...make(), since });
+  }
+
   /** @returns what was undone */
   undo(id: string): ActiveFault {
     const fault = this.faults.get(id);
@@ -119,13 +134,6 @@ export class FaultBoard {
   /** No error when it is not there. */
   drop(id: string): boolean {
     return this.faults.delete(id);
-  }
-
-  /** @returns what was undone */
-  heal(): ActiveFault[] {
-    const all = [...this.faults.values()];
-    this.faults.clear();
-    return all;
   }
 
   /**

@@ -1,5 +1,5 @@
 import { X509Certificate } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -78,8 +78,28 @@ describe("faults of files", () => {
     const lab = join(folder, "hosts");
     writeFileSync(join(folder, "mine"), "kept");
     writeFileSync(join(lab, "file-faults.json"), JSON.stringify([{ fault: { id: "flipped-bit:m1:1" }, undo: [undo] }]));
-    expect(new FileFaults(lab, () => 7).undo("flipped-bit:m1:1")).toBe("it names a file outside of the lab");
+    expect(() => new FileFaults(lab, () => 7).undo("flipped-bit:m1:1")).toThrow("it names a file outside of the lab");
     expect(readFileSync(join(folder, "mine"), "utf8")).toBe("kept");
+  });
+
+  it("an undo follows the host's links inside the host", () => {
+    mkdirSync(join(folder, "mine"));
+    writeFileSync(join(folder, "mine", "file"), "kept");
+    symlinkSync("../../mine", join(host.files.root, "link"));
+    const undo = { how: "bytes", path: "hosts/m1/link/file", offset: 0, before: btoa("lost"), after: btoa("kept") };
+    writeFileSync(join(folder, "file-faults.json"), JSON.stringify([{ fault: { id: "flipped-bit:m1:1" }, undo: [undo] }]));
+    expect(() => faults().undo("flipped-bit:m1:1")).toThrow("/link/file does not exist");
+    expect(readFileSync(join(folder, "mine", "file"), "utf8")).toBe("kept");
+  });
+
+  it("a fault under a later one names the one to undo first", async () => {
+    const file = await writeLog(3);
+    const made = faults();
+    const flipped = await made.flip(host, { file, region: "end", offset: 0, bit: 3 });
+    const deleted = await made.damage(host, "data-deleted");
+    expect(() => made.undo(flipped.id)).toThrow(`undo ${deleted.id} first`);
+    expect([made.undo(deleted.id), made.undo(flipped.id)]).toEqual(["", ""]);
+    expect((await read()).entries).toHaveLength(3);
   });
 
   it("a torn last write is one that the log repairs, and what was repaired is not put back", async () => {
@@ -96,7 +116,7 @@ describe("faults of files", () => {
     expect(twice.id).not.toBe(torn.id);
     await repairWal(nodeDisk, real("member/wal"));
     expect((await read()).entries.length).toBeLessThan(20);
-    expect(again.undo(twice.id)).toBe("it was written over since, and stays as it is");
+    expect(again.undo(twice.id)).toBe("the damaged bytes have been overwritten since");
     expect(again.list()).toEqual([]);
   });
 
@@ -116,8 +136,12 @@ describe("faults of files", () => {
     expect((await read()).entries).toHaveLength(3);
     const again = await made.damage(host, "data-deleted");
     await writeLog(1);
-    expect(made.undo(again.id)).toMatch(/^there is new data; the old stays at /);
+    expect(() => made.undo(again.id)).toThrow("/var/lib/etcd holds new data");
     expect((await read()).entries).toHaveLength(1);
+    expect(faults().list()).toEqual([again]);
+    rmSync(host.files.real(DATA), { recursive: true });
+    expect(faults().undo(again.id)).toBe("");
+    expect((await read()).entries).toHaveLength(3);
   });
 
   it("the certificates of a lab with TLS expire, by its own authority, and come back; what the user put in their place stays", async () => {
@@ -142,7 +166,8 @@ describe("faults of files", () => {
       expect(certificate.verify(new X509Certificate(read(PKI.ca)).publicKey)).toBe(true);
     }
     writeFileSync(host.files.real(PKI.peerCert), "renewed");
-    expect(made.undo(fault.id)).toBe("peer.crt was replaced since, and stays as it is");
+    expect(() => made.undo(fault.id)).toThrow("/etc/etcd/pki/peer.crt has been changed since");
+    expect(made.list()).toEqual([fault]);
     expect(read(PKI.serverCert).equals(before[0]!)).toBe(true);
     expect(read(PKI.peerCert).toString()).toBe("renewed");
     expect(certificateFiles(new Map([["name", "m1"]]), host.files)).toContain("runs without TLS");

@@ -1,166 +1,207 @@
 /**
- * Faults done to the files of a host: a flipped bit, a torn last write, a deleted data-dir, an expired certificate. What was there is
- * written down beside the lab before it is touched, so that it can be put back, also after the lab was closed and opened again. It is put
- * back only over what was put there: bytes that a member has written since stay.
+ * Faults in the files of a host: a flipped bit, a torn last write, a deleted data directory, an expired certificate. What is needed for the
+ * undo is recorded before a file is touched, and is part of the lab: it survives closing, cloning and saving.
  */
-import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readFileSync, readdirSync, realpathSync, rmSync, statSync, writeSync } from "node:fs";
-import { basename, dirname, join, relative, sep } from "node:path";
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { dirname, join, relative, sep } from "node:path";
+import { unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { renameSync } from "../../ground/platform/node/rename.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import { type FileFaultKind, hostFaults } from "../contract/host-faults/index.ts";
 import { CommandError } from "../contract/host.ts";
 import type { ActiveFault, FaultKind } from "../contract/state.ts";
-import { readAt } from "../disk/weak-spots.ts";
 import { type Flip, flipBit } from "./damage/bit.ts";
 import * as catalogue from "./damage/catalogue.ts";
 import type { Change, Damage, Wound } from "./damage/damage.ts";
 import type { PartName } from "../contract/parts.ts";
 import { misconfigure } from "./misconfigure.ts";
+import { hostPathOf, ORIGINALS, placeOfOriginal, placeOnHost, readUndoRecords, type Undo, type UndoRecord, writeUndoRecords } from "./undo-records.ts";
+import { holds, overwrite, OVERWRITTEN, undoStep } from "./undo-step.ts";
 
-/** Paths are relative to the lab's folder. */
-type Undo =
-  | { readonly how: "bytes"; readonly path: string; readonly offset: number; /** base64 */ readonly before: string; readonly after: string }
-  /** moved away; `written`, base64: what was put in its place, "" where nothing was */
-  | { readonly how: "moved"; readonly from: string; readonly to: string; readonly written: string };
-
-interface Kept {
-  readonly fault: ActiveFault;
-  readonly undo: readonly Undo[];
+/** A file of a host that a fault has replaced, and where its original is kept. Both are real paths. */
+export interface ReplacedFile {
+  readonly real: string;
+  readonly original: string;
 }
-
-export const FAULTS_FILE = "file-faults.json";
-export const FAULTS_VERSION = 1;
-const WAL_FOLDER = "member/wal";
 
 const damages: Readonly<Record<FileFaultKind, Damage>> = catalogue;
 
 export class FileFaults {
-  private readonly kept = new Map<string, Kept>();
+  /** oldest first */
+  private readonly records = new Map<string, UndoRecord>();
   private readonly folder: string;
-  private readonly path: string;
-  private count = 0;
+  private count: number;
 
-  /** @param now wall ms */
+  /** @param now wall ms @throws LabFolderError */
   constructor(
     folder: string,
     private readonly now: () => number,
   ) {
     this.folder = realpathSync.native(folder);
-    this.path = join(this.folder, FAULTS_FILE);
-    if (!existsSync(this.path)) return;
-    for (const kept of JSON.parse(readFileSync(this.path, "utf8")) as Kept[]) this.kept.set(kept.fault.id, kept);
-    this.count = Math.max(0, ...[...this.kept.keys()].map((id) => Number(id.split(":").at(-1))));
+    for (const record of readUndoRecords(this.folder)) this.records.set(record.fault.id, record);
+    this.count = Math.max(0, ...[...this.records.keys()].map((id) => Number(/\d{1,9}$/.exec(id)?.[0] ?? 0)));
   }
 
   list(): readonly ActiveFault[] {
-    return [...this.kept.values()].map(({ fault }) => fault);
+    return [...this.records.values()].map(({ fault }) => fault);
   }
 
   has(id: string): boolean {
-    return this.kept.has(id);
+    return this.records.has(id);
   }
 
   /** @throws CommandError "failed"; what the formats' readers throw */
   async flip(host: LabHostMachine, flip: Flip): Promise<ActiveFault> {
-    return this.wound("flipped-bit", host, await flipBit(host, flip));
+    return this.apply("flipped-bit", host, await flipBit(host, flip));
   }
 
   /** @throws as `flip` does */
   async damage(host: LabHostMachine, kind: FileFaultKind): Promise<ActiveFault> {
-    return this.wound(kind, host, await damages[kind](host, this.now()), hostFaults[kind].part);
+    return this.apply(kind, host, await damages[kind](host, this.now()), hostFaults[kind].part);
   }
 
   /** @throws CommandError "failed" */
   misconfigure(host: LabHostMachine, part: PartName): ActiveFault {
-    return this.wound("misconfigured", host, misconfigure(host, part), part);
+    return this.apply("misconfigured", host, misconfigure(host, part), part);
   }
 
   /**
-   * Puts back what was there.
-   * @returns "" when it is as it was; otherwise why it stays as it is
+   * Restores what the fault changed. Whatever cannot be restored stays recorded, for another attempt.
+   * @returns "" if everything was restored; otherwise why there was nothing left to restore
+   * @throws CommandError "failed" with the reason, "unknown-fault"
    */
   undo(id: string): string {
-    const kept = this.kept.get(id);
-    if (kept === undefined) throw new CommandError("unknown-fault", `no fault is called ${id}`);
-    const left = kept.undo.map((undo) => {
-      // the list may have come with somebody else's saved lab
-      const paths = undo.how === "bytes" ? [undo.path] : [undo.from, undo.to];
-      if (paths.some((path) => path.split(/[\\/]/).includes(".."))) return "it names a file outside of the lab";
-      return undo.how === "bytes" ? this.putBytesBack(undo) : this.putBack(undo);
+    const record = this.find(id);
+    const results = record.undo.map((undo) => {
+      const later = this.laterChange(record, undo)?.record.fault.id;
+      const reason = undoStep(this.folder, undo);
+      return { undo, reason: reason !== "" && later !== undefined ? `undo ${later} first` : reason };
     });
-    this.kept.delete(id);
+    const failed = results.filter(({ reason }) => reason !== "" && reason !== OVERWRITTEN);
+    if (failed.length === 0) this.records.delete(id);
+    else this.records.set(id, { ...record, undo: failed.map(({ undo }) => undo) });
     this.save();
-    return left.find((why) => why !== "") ?? "";
+    if (failed.length > 0) {
+      const reasons = [...new Set(failed.map(({ reason }) => reason))].join("; ");
+      throw new CommandError("failed", `${id} cannot be undone: ${reasons}. To keep the files as they are: fault forget ${id}`);
+    }
+    this.removeOriginals(record);
+    return results.some(({ reason }) => reason === OVERWRITTEN) ? OVERWRITTEN : "";
   }
 
-  /** What was there is written down before anything is touched. */
-  private wound(kind: FaultKind, host: LabHostMachine, { text, changes }: Wound, part?: PartName): ActiveFault {
-    this.count++;
-    const fault: ActiveFault = {
-      id: `${kind}:${host.name}:${this.count}`,
-      kind,
-      host: host.name,
-      to: "",
-      amount: 0,
-      since: this.now(),
-      text,
-      ...(part !== undefined && { part }),
+  /** Leaves the host's files as they are, and deletes the originals. @throws CommandError "unknown-fault" */
+  forget(id: string): void {
+    const record = this.find(id);
+    this.records.delete(id);
+    this.save();
+    this.removeOriginals(record);
+  }
+
+  /**
+   * Moves a deleted data directory back to the host while the fault stays in force.
+   * @returns moves it away again; undefined if it cannot be moved back
+   */
+  reinstate(id: string): (() => void) | undefined {
+    const undo = this.records.get(id)?.undo[0];
+    const place = undo && this.placesOf(undo);
+    if (undo === undefined || place === undefined) return undefined;
+    // without an original, the program was killed while the directory was on the host
+    if (existsSync(place.original) ? undoStep(this.folder, undo) !== "" : !existsSync(place.real)) return undefined;
+    return () => {
+      if (existsSync(place.real)) moveAway(place.real, place.original);
     };
-    this.kept.set(fault.id, { fault, undo: changes.map((change) => this.undoOf(fault, change)) });
+  }
+
+  /**
+   * Lets `change` write a lab's new addresses into the replaced files and their originals, without the undo taking that for a user's edit.
+   * It can be interrupted at any point: the next call completes it.
+   */
+  whileReaddressing<T>(change: (replaced: readonly ReplacedFile[]) => T): T {
+    this.updateReplacements((undo, path) => (holds(path, undo.written) ? { ...undo, readdressing: true } : undo));
+    const result = change([...this.records.values()].flatMap((record) => record.undo.flatMap((undo) => this.placesOf(undo) ?? [])));
+    this.updateReplacements(({ readdressing, ...undo }, path) =>
+      readdressing === true && existsSync(path) ? { ...undo, written: readFileSync(path, "base64") } : undo,
+    );
+    return result;
+  }
+
+  /** @param update is given the real path of what the fault wrote: on the host, or among the originals of a later fault */
+  private updateReplacements(update: (undo: Extract<Undo, { how: "moved" }>, path: string) => Undo): void {
+    const updated = [...this.records.values()].map((record) => ({
+      ...record,
+      undo: record.undo.map((undo) => {
+        if (undo.how !== "moved" || undo.written === "") return undo;
+        const later = this.laterChange(record, undo)?.undo;
+        const path = later?.how === "moved" && later.from === undo.from ? this.placesOf(later)?.original : this.placesOf(undo)?.real;
+        return path === undefined ? undo : update(undo, path);
+      }),
+    }));
+    for (const record of updated) this.records.set(record.fault.id, record);
+    if (updated.length > 0) this.save();
+  }
+
+  private find(id: string): UndoRecord {
+    const record = this.records.get(id);
+    if (record === undefined) throw new CommandError("unknown-fault", `no fault is called ${id}`);
+    return record;
+  }
+
+  /** The next fault that changed the same file, or a directory above it. */
+  private laterChange(record: UndoRecord, undo: Undo): { readonly record: UndoRecord; readonly undo: Undo } | undefined {
+    const all = [...this.records.values()];
+    const later = all.slice(all.indexOf(record) + 1).flatMap((one) => one.undo.map((change) => ({ record: one, undo: change })));
+    return later.find((one) => `${hostPathOf(undo)}/`.startsWith(`${hostPathOf(one.undo)}/`));
+  }
+
+  private placesOf(undo: Undo): ReplacedFile | undefined {
+    if (undo.how !== "moved") return undefined;
+    const [real, original] = [unlessInTheWay(() => placeOnHost(this.folder, undo.from)), placeOfOriginal(this.folder, undo.to)];
+    return real === undefined || original === undefined ? undefined : { real, original };
+  }
+
+  private removeOriginals({ undo }: UndoRecord): void {
+    for (const original of undo.flatMap((one) => (one.how === "moved" ? (placeOfOriginal(this.folder, one.to) ?? []) : []))) {
+      rmSync(original, { recursive: true, force: true });
+      if (existsSync(dirname(original)) && readdirSync(dirname(original)).length === 0) rmSync(dirname(original), { recursive: true });
+    }
+  }
+
+  private apply(kind: FaultKind, host: LabHostMachine, { text, changes }: Wound, part?: PartName): ActiveFault {
+    let id: string;
+    // earlier releases kept originals after a failed undo, and reused the number
+    do id = `${kind}:${host.name}:${++this.count}`;
+    while (existsSync(this.originalsOf(id)) && readdirSync(this.originalsOf(id)).length > 0);
+    const fault: ActiveFault = { id, kind, host: host.name, to: "", amount: 0, since: this.now(), text, ...(part !== undefined && { part }) };
+    this.records.set(id, { fault, undo: changes.map((change) => this.undoOf(id, change)) });
     this.save();
     for (const change of changes) {
       if (change.how === "bytes") overwrite(change.real, change.offset, change.after);
       else {
-        const away = this.awayOf(fault, change.real);
-        mkdirSync(dirname(away), { recursive: true });
-        renameSync(change.real, away);
+        moveAway(change.real, this.originalOf(id, change.real));
         if (change.instead !== undefined) replaceFile(change.real, change.instead);
       }
     }
     return fault;
   }
 
-  private undoOf(fault: ActiveFault, change: Change): Undo {
+  private undoOf(id: string, change: Change): Undo {
     const path = this.below(change.real);
     if (change.how === "moved")
-      return { how: "moved", from: path, to: this.below(this.awayOf(fault, change.real)), written: change.instead?.toString("base64") ?? "" };
+      return { how: "moved", from: path, to: this.below(this.originalOf(id, change.real)), written: change.instead?.toString("base64") ?? "" };
     return { how: "bytes", path, offset: change.offset, before: change.before.toString("base64"), after: change.after.toString("base64") };
   }
 
-  private putBytesBack({ path, offset, before, after }: Extract<Undo, { how: "bytes" }>): string {
-    const real = join(this.folder, path);
-    const [old, ours] = [Buffer.from(before, "base64"), Buffer.from(after, "base64")];
-    if (!existsSync(real)) return "the file is gone";
-    if (!readAt(real, offset, ours.length).equals(ours)) return "it was written over since, and stays as it is";
-    overwrite(real, offset, old);
-    return "";
+  private originalsOf(id: string): string {
+    return join(this.folder, ORIGINALS, id.replaceAll(":", "-"));
   }
 
-  private putBack({ from, to, written }: Extract<Undo, { how: "moved" }>): string {
-    const [real, away] = [join(this.folder, from), join(this.folder, to)];
-    if (!existsSync(away)) return "what was deleted is gone";
-    if (written !== "" && existsSync(real) && !readFileSync(real).equals(Buffer.from(written, "base64")))
-      return `${basename(from)} was replaced since, and stays as it is`;
-    if (existsSync(real) && statSync(away).isDirectory()) {
-      const log = join(real, WAL_FOLDER);
-      if (existsSync(log) && readdirSync(log).length > 0) return `there is new data; the old stays at ${away}`;
-      // a start that failed left it
-      rmSync(real, { recursive: true });
-    }
-    mkdirSync(dirname(real), { recursive: true });
-    renameSync(away, real);
-    return "";
-  }
-
-  /** The place below the lab's folder where what stood at `real` lies meanwhile. */
-  private awayOf(fault: ActiveFault, real: string): string {
-    return join(this.folder, "run", "deleted", fault.id.replaceAll(":", "-"), this.below(real).replaceAll("/", "_"));
+  private originalOf(id: string, real: string): string {
+    return join(this.originalsOf(id), this.below(real).replaceAll("/", "_"));
   }
 
   private save(): void {
-    const records = [...this.kept.values()].map((kept) => ({ version: FAULTS_VERSION, ...kept }));
-    replaceFile(this.path, `${JSON.stringify(records, null, 2)}\n`);
+    writeUndoRecords(this.folder, [...this.records.values()]);
   }
 
   private below(real: string): string {
@@ -168,12 +209,7 @@ export class FileFaults {
   }
 }
 
-function overwrite(path: string, offset: number, bytes: Buffer): void {
-  const file = openSync(path, "r+");
-  try {
-    writeSync(file, bytes, 0, bytes.length, offset);
-    fsyncSync(file);
-  } finally {
-    closeSync(file);
-  }
+function moveAway(real: string, original: string): void {
+  mkdirSync(dirname(original), { recursive: true });
+  renameSync(real, original);
 }

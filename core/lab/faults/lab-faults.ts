@@ -10,15 +10,15 @@ import { isHard } from "../contract/hard-faults.ts";
 import { type DiskFaultKind, diskFaults, type FileFaultKind, hostFaults, isHostFault } from "../contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../contract/link-faults/index.ts";
 import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../contract/state.ts";
-import { FaultBoard, SLOW_MOTION, STEP_MODE } from "./fault-board.ts";
-import { FileFaults } from "./file-faults.ts";
+import { FaultBoard, SLOW_MOTION, STEP_MODE, type StoredFault } from "./fault-board.ts";
+import type { FileFaults } from "./file-faults.ts";
 import { kernelSays } from "../../hosts/shell/kernel/log.ts";
 import { type LabHostMachine, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts";
 import type { Mail } from "./mail.ts";
 import type { PartName } from "../contract/parts.ts";
 
 export interface FaultParts {
-  readonly folder: string;
+  readonly files: FileFaults;
   readonly names: readonly string[];
   readonly now: () => number;
   readonly hosts: readonly LabHostMachine[];
@@ -29,6 +29,8 @@ export interface FaultParts {
   note(what: Note): void;
   /** files of a host are not what they were */
   filesChanged(): void;
+  /** the list of faults has changed */
+  faultsChanged(): void;
 }
 
 /** What it strikes: a part, all that runs on a host, or the link to another. */
@@ -42,16 +44,68 @@ function whatOf({ part, to, kind }: ActiveFault): TimelineEvent["what"] {
 export class LabFaults implements FaultDesk {
   private readonly board: FaultBoard;
   private readonly files: FileFaults;
+  private readonly reboots = new WeakSet<ActiveFault>();
+  /** by the id of a fault that deleted a data directory: the process that has its files open */
+  private readonly inUse = new Map<string, number | undefined>();
+  /** by the same ids: the directory is back on its host until the member has started */
+  private readonly reinstated = new Map<string, () => void>();
 
   constructor(private readonly parts: FaultParts) {
     this.board = new FaultBoard(parts.names, parts.now);
-    this.files = new FileFaults(parts.folder, parts.now);
+    this.files = parts.files;
     for (const fault of this.files.list()) this.board.keep(fault);
     parts.feed.setFaults(this.board.list());
   }
 
   list(): readonly ActiveFault[] {
     return this.board.list();
+  }
+
+  /** The faults to store with the lab. File faults have a file of their own, and a reboot ends by itself. */
+  lasting(): StoredFault[] {
+    const lasting = this.list().filter((fault) => !this.files.has(fault.id) && !this.reboots.has(fault));
+    return lasting.map(({ kind, host, to, amount, since }) => ({ kind, host, to, amount, since }));
+  }
+
+  /** Before the hosts boot. @throws CommandError */
+  restore(faults: readonly StoredFault[]): void {
+    for (const { kind, host } of faults.map((fault) => this.board.restore(fault))) {
+      if (kind === "powered-off") this.parts.machine(host).off = true;
+      if (kind === "step-mode") this.parts.mail.step(true);
+    }
+    this.parts.feed.setFaults(this.board.list());
+    this.tell();
+  }
+
+  /** After the hosts have booted, so that dmesg shows the disk faults again. */
+  logDiskErrors(): void {
+    for (const { kind, host } of this.list()) {
+      const entry = isHostFault(kind) ? hostFaults[kind] : undefined;
+      if (entry?.does === "disk") for (const line of entry.kernel ?? []) kernelSays(this.parts.machine(host).journal, line);
+    }
+  }
+
+  /** The ids of faults whose member still runs on the data directory that they deleted. */
+  deletedInUse(): string[] {
+    const isInUse = ({ id, host }: ActiveFault): boolean => this.inUse.get(id) !== undefined && this.inUse.get(id) === this.parts.machine(host).member.pid;
+    return this.list().flatMap((fault) => (this.reinstated.has(fault.id) || isInUse(fault) ? [fault.id] : []));
+  }
+
+  /** Puts a deleted data directory back until `deleteAgain`. @returns its host; undefined if it was not put back */
+  reinstate(id: string): string | undefined {
+    const fault = this.board.find(id);
+    const deleteAgain = fault?.kind === "data-deleted" && this.parts.names.includes(fault.host) ? this.files.reinstate(id) : undefined;
+    if (deleteAgain !== undefined) this.reinstated.set(id, deleteAgain);
+    return deleteAgain && fault?.host;
+  }
+
+  deleteAgain(id: string): void {
+    const deleteAgain = this.reinstated.get(id);
+    if (deleteAgain === undefined) return;
+    this.reinstated.delete(id);
+    deleteAgain();
+    this.inUse.set(id, this.parts.machine(this.board.find(id)!.host).member.pid);
+    this.parts.filesChanged();
   }
 
   link(from: string, to: string, kind: LinkFaultKind, amount: number): ActiveFault {
@@ -77,7 +131,9 @@ export class LabFaults implements FaultDesk {
 
   async damage(host: string, kind: FileFaultKind): Promise<ActiveFault> {
     this.checkPossible(host, kind);
-    return this.fileFaulted(this.files.damage(this.parts.machine(host), kind));
+    const fault = await this.fileFaulted(this.files.damage(this.parts.machine(host), kind));
+    if (kind === "data-deleted") this.inUse.set(fault.id, this.parts.machine(host).member.pid);
+    return fault;
   }
 
   misconfigure(host: string, part: PartName): ActiveFault {
@@ -169,56 +225,84 @@ export class LabFaults implements FaultDesk {
     const machine = this.parts.machine(host);
     const fault = this.faulted(this.board.off(host, reboots));
     if (!reboots) return void machine.switchOff(SHUTDOWN_GRACE_MS);
+    this.reboots.add(fault);
     machine.reboot(() => {
       // somebody may have healed it meanwhile, or pulled its plug
       if (this.board.find(fault.id) === fault) this.undo(fault.id);
     });
   }
 
-  undo(id: string): void {
-    if (id === STEP_MODE && this.board.find(id) !== undefined) return this.step(false);
-    const fault = this.board.undo(id);
-    if (fault.kind === "paused") this.parts.machine(fault.host).member.signal("SIGCONT");
-    if (fault.kind === "powered-off") this.parts.machine(fault.host).switchOn();
-    const left = this.mend(fault);
+  /** @returns "" or a remark. @throws CommandError with the reason; the fault then stays in force */
+  undo(id: string): string {
+    if (id === STEP_MODE && this.board.find(id) !== undefined) {
+      this.step(false);
+      return "";
+    }
+    const { fault, remark } = this.revert(id);
     const over = fault.kind === "powered-off" ? `${fault.host} is on again` : `no longer: ${fault.text}`;
     this.parts.note({
       host: fault.host,
       kind: "fault",
-      text: left === "" ? over : `${fault.text}: ${left}`,
-      tone: left === "" ? "good" : "warn",
-      ...(left === "" && whatOf(fault) !== "" && { what: "mended", peer: peerOf(fault) }),
+      text: remark === "" ? over : `${over} (${remark})`,
+      tone: "good",
+      ...(whatOf(fault) !== "" && { what: "mended", peer: peerOf(fault) }),
     });
     this.changed();
+    return remark;
   }
 
-  /** What a fault of files needs to be undone. @returns why something stays as it is; "" when nothing does */
-  private mend(fault: ActiveFault): string {
-    if (!this.files.has(fault.id)) return "";
-    const left = this.files.undo(fault.id);
-    this.parts.filesChanged();
-    if (left === "") this.reread(fault);
-    return left;
+  private revert(id: string): { readonly fault: ActiveFault; readonly remark: string } {
+    const ofFiles = this.files.has(id);
+    let remark = "";
+    try {
+      if (this.reinstated.delete(id)) this.files.forget(id);
+      else if (ofFiles) remark = this.files.undo(id);
+    } finally {
+      if (ofFiles) this.parts.filesChanged();
+    }
+    const fault = this.board.undo(id);
+    if (fault.kind === "paused") this.parts.machine(fault.host).member.signal("SIGCONT");
+    if (fault.kind === "powered-off") this.parts.machine(fault.host).switchOn();
+    if (ofFiles) this.reread(fault);
+    return { fault, remark };
   }
 
+  /** @throws CommandError that names each fault which stays in force, after all others are undone */
   heal(): void {
     this.step(false);
-    const undone = this.board.heal();
-    for (const fault of undone) {
-      if (fault.kind === "paused") this.parts.machine(fault.host).member.signal("SIGCONT");
-      if (fault.kind === "powered-off") this.parts.machine(fault.host).switchOn();
-      const left = this.mend(fault);
-      if (left !== "") this.parts.note({ host: fault.host, kind: "fault", text: `${fault.text}: ${left}`, tone: "warn" });
+    // newest first, since faults may have changed the same file; hosts last, so that they boot with their files restored
+    const isPower = ({ kind }: ActiveFault): number => Number(kind === "powered-off");
+    const faults = this.board
+      .list()
+      .toReversed()
+      .sort((a, b) => isPower(a) - isPower(b));
+    const failures: string[] = [];
+    for (const { id, host } of faults) {
+      try {
+        // resuming a process takes its fault off the board
+        if (this.board.find(id) !== undefined) this.revert(id);
+      } catch (error) {
+        if (!(error instanceof CommandError)) throw error;
+        failures.push(error.message);
+        this.parts.note({ host, kind: "fault", text: error.message, tone: "warn" });
+      }
     }
-    if (undone.length > 0)
-      this.parts.note({
-        host: "",
-        kind: "fault",
-        // no number: a member that is cut off is one fault to its reader, and four links here
-        text: undone.length === 1 ? "the fault is healed" : "all faults are healed",
-        tone: "good",
-        what: "mended",
-      });
+    if (faults.length > failures.length) {
+      // no number: a member that is cut off is one fault to its reader, and four links here
+      const text = failures.length > 0 ? "the other faults are healed" : faults.length === 1 ? "the fault is healed" : "all faults are healed";
+      this.parts.note({ host: "", kind: "fault", text, tone: "good", what: "mended" });
+    }
+    this.changed();
+    if (failures.length > 0) throw new CommandError("failed", failures.join("\n"));
+  }
+
+  /** Takes a file fault off the list without undoing it. @throws CommandError */
+  forget(id: string): void {
+    if (this.board.find(id) !== undefined && !this.files.has(id)) throw new CommandError("failed", `${id} changed no files: use fault undo`);
+    this.deleteAgain(id);
+    this.files.forget(id);
+    const { host, text } = this.board.undo(id);
+    this.parts.note({ host, kind: "fault", text: `no longer listed: ${text}`, tone: "plain" });
     this.changed();
   }
 
@@ -234,7 +318,9 @@ export class LabFaults implements FaultDesk {
   }
 
   private signalled(host: string, signal: "SIGKILL" | "SIGSTOP" | "SIGCONT"): void {
-    if (!this.parts.machine(host).member.signal(signal)) throw new CommandError("failed", `no etcd runs on ${host}`);
+    const machine = this.parts.machine(host);
+    const { pid } = machine.member;
+    if (pid === undefined || !machine.signal(pid, signal)) throw new CommandError("failed", `no etcd runs on ${host}`);
   }
 
   /** A process stands still, or does no longer: a fault like others, which is listed and which healing ends. */
@@ -254,6 +340,7 @@ export class LabFaults implements FaultDesk {
   private changed(): void {
     this.parts.feed.setFaults(this.board.list());
     this.tell();
+    this.parts.faultsChanged();
   }
 
   /** Every member is told all that is in force for it. */

@@ -2,7 +2,7 @@
  * A lab whose addresses were taken meanwhile gets others, and files of its hosts that name the old ones must name the new. What members
  * have told each other, the URLs of initial-cluster, stays: it leads on to today's addresses by the hosts' books.
  */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { namesAt, statAt } from "../../ground/platform/node/in-the-way.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import type { HostFiles } from "../../hosts/shell/world.ts";
@@ -10,6 +10,7 @@ import type { HostAddress } from "../../hosts/addresses.ts";
 import { HOSTS_FILE } from "../../programs/hosts-file.ts";
 import { CONFIG_FILE } from "../../hosts/member/member-files.ts";
 import { ADMIN_CONFIG, ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
+import type { ReplacedFile } from "../faults/file-faults.ts";
 
 /** Folders whose files name the addresses at which their host listens, and files that do. */
 const ADDRESSED_FOLDERS = ["/etc/systemd/system", "/etc/kubernetes/manifests"];
@@ -50,18 +51,19 @@ export class AddressMove {
     return this.pairs.length === 0;
   }
 
-  /** Rewrites a host's files. */
-  apply(host: string, tree: HostFiles): void {
+  /** Rewrites a host's files, and the originals of those that faults have replaced. */
+  apply(host: string, tree: HostFiles, replaced: readonly ReplacedFile[]): void {
     const inside = ADDRESSED_FOLDERS.flatMap((folder) => namesAt(tree, folder).map((name) => `${folder}/${name}`));
     // a file that links lead to is rewritten once: what one move has written is not for a second one to find
     const paths = new Set([...inside, ...ADDRESSED_FILES].filter((name) => statAt(tree, name)?.isFile()).map((name) => tree.real(name)));
+    for (const { real, original } of replaced) if (paths.has(real) && existsSync(original)) paths.add(original);
     for (const path of paths) rewrite(path, (text) => this.text(host, text));
     if (statAt(tree, HOSTS_FILE)?.isFile() === true)
       rewrite(tree.real(HOSTS_FILE), (text) => text.replace(/(?<=^[ \t]*)[\d.]+(?=\s)/gm, (address) => this.addressFor(address)));
   }
 
   /** 127.0.0.1 is every host's own, wherever the lab is. */
-  private addressFor(old: string): string {
+  addressFor(old: string): string {
     const host = old === "127.0.0.1" ? undefined : this.before.find((one) => one.address === old)?.host;
     return this.now.find((one) => one.host === host)?.address ?? old;
   }

@@ -2,7 +2,7 @@
  * A lab as one file: a tar.gz that any tar reads. Its first entry, manifest.json, lists everything that follows, each file
  * with its SHA-256; all else lies below `lab/`. What is opened is unpacked beside the library and moved in when everything
  * was found to be as the manifest says. Nothing in an archive can name a place outside: no `..`, no absolute path, no link
- * that leads out of its host's tree, links only in hosts' trees, and files are written before any link is made.
+ * that leads out of its host's tree, links only among hosts' files, and files are written before any link is made.
  */
 import { createHash } from "node:crypto";
 import { closeSync, createReadStream, createWriteStream, existsSync, openSync, readdirSync, rmSync } from "node:fs";
@@ -15,6 +15,8 @@ import { storedPath } from "../../ground/platform/node/file-names.ts";
 import { lockFileNow } from "../../ground/platform/node/file-lock.ts";
 import { laterFormat } from "../contract/later-format.ts";
 import type { LabFile } from "./lab-file.ts";
+import { spaceProblem } from "./free-space.ts";
+import { relativeTarget, staysOnHost, storedTarget } from "./host-links.ts";
 import { makeFolder, type TreeEntry, walkLab } from "./copy-tree.ts";
 import { ArchiveError, readTar, type TarEntry, writeTar } from "../../hosts/shell/tar-archive.ts";
 
@@ -35,7 +37,18 @@ const MANIFEST_BYTES_MAX = 64 * 1024 * 1024;
 const BYTES_MAX = 64 * 1024 ** 3;
 const CHUNK = 256 * 1024;
 
-interface ListedEntry extends TreeEntry {
+/** For work that takes long. */
+export interface Progress {
+  readonly signal?: AbortSignal;
+  /** told how many bytes of the files are done, first when there is room for all of them */
+  readonly onProgress?: (done: number, total: number) => void;
+}
+
+/** Earlier releases wrote neither `modifiedAt` nor `absoluteTarget`, and ignore them. */
+interface ListedEntry extends Omit<TreeEntry, "modifiedAt"> {
+  readonly modifiedAt?: number;
+  /** of a link that is absolute on its host; `target` is always relative */
+  readonly absoluteTarget?: string;
   /** hex; "" of what is no file */
   readonly sha256: string;
 }
@@ -59,9 +72,13 @@ export async function saveArchive(
   folder: string,
   path: string,
   about: { readonly file: LabFile; readonly savedAt: number; readonly program: string },
+  signal?: AbortSignal,
 ): Promise<number> {
   const entries: ListedEntry[] = [];
-  for await (const entry of walkLab(folder)) entries.push({ ...entry, sha256: entry.kind === "file" ? await hashOf(storedPath(folder, entry.path)) : "" });
+  for await (const entry of walkLab(folder)) {
+    const link = entry.target.startsWith("/") && { target: relativeTarget(entry.path, entry.target), absoluteTarget: entry.target };
+    entries.push({ ...entry, ...link, sha256: entry.kind === "file" ? await hashOf(storedPath(folder, entry.path), signal) : "" });
+  }
   const manifest: Manifest = { format: FORMAT, version: VERSION, name: about.file.name, savedAt: about.savedAt, program: about.program, entries };
   const part = `${path}${PART}`;
   await mkdir(dirname(path), { recursive: true });
@@ -77,7 +94,7 @@ export async function saveArchive(
   });
   try {
     // whoever saved a lab may delete it: what they keep is on the disk
-    await pipeline(archive, createGzip({ level: 6 }), createWriteStream(part, { flush: true }));
+    await pipeline(archive, createGzip({ level: 6 }), createWriteStream(part, { flush: true }), { signal });
     await rename(part, path);
   } catch (error) {
     await rm(part, { force: true });
@@ -109,9 +126,9 @@ export function sweepParts(folder: string): void {
   }
 }
 
-async function hashOf(path: string): Promise<string> {
+async function hashOf(path: string, signal: AbortSignal | undefined): Promise<string> {
   const hash = createHash("sha256");
-  for await (const chunk of createReadStream(path, { highWaterMark: CHUNK })) hash.update(chunk as Buffer);
+  for await (const chunk of createReadStream(path, { highWaterMark: CHUNK, signal })) hash.update(chunk as Buffer);
   return hash.digest("hex");
 }
 
@@ -120,19 +137,25 @@ async function hashOf(path: string): Promise<string> {
  * @param folder empty; left as it is, half filled, where the archive is refused: the caller removes it
  * @throws ArchiveError naming the entry and what is wrong with it
  */
-export async function openArchive(path: string, folder: string): Promise<Manifest> {
+export async function openArchive(path: string, folder: string, progress: Progress = {}): Promise<Manifest> {
   const source = createReadStream(path, { highWaterMark: CHUNK });
   const gunzip = createGunzip();
   source.once("error", (error) => gunzip.destroy(error));
   const entries = readTar(source.pipe(gunzip));
   try {
     const manifest = await readManifest(entries);
-    await unpack(entries, manifest, folder);
+    const problem = await spaceProblem(
+      folder,
+      manifest.entries.map(({ size }) => size),
+    );
+    if (problem !== "") throw new ArchiveError(problem);
+    await unpack(entries, manifest, folder, progress);
     return manifest;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "ENOENT" || code === "EISDIR" || code === "EACCES")
       throw new ArchiveError(`${path}: ${code === "ENOENT" ? "no such file" : code === "EISDIR" ? "is a folder" : "permission denied"}`, { cause: error });
+    if (code === "ENOSPC" || code === "EDQUOT") throw new ArchiveError("not enough disk space to unpack the lab", { cause: error });
     if (code?.startsWith("Z_") === true || code === "ERR_BUFFER_TOO_LARGE") throw new ArchiveError("this is no gzip file, or it was damaged", { cause: error });
     throw error;
   } finally {
@@ -178,7 +201,7 @@ async function readManifest(entries: Entries): Promise<Manifest> {
     if (parent !== "." && !seen.has(`${parent}/`)) throw new ArchiveError(`${entry.path}: comes before its folder`);
     seen.add(entry.path);
     if (entry.kind === "folder") seen.add(`${entry.path}/`);
-    else if (entry.kind === "link") checkLink(entry.path, entry.target);
+    else if (entry.kind === "link") checkLink(entry.path, entry);
     else if (entry.kind !== "file" || !/^[0-9a-f]{64}$/.test(entry.sha256 ?? ""))
       throw new ArchiveError(`${entry.path}: neither a file, nor a folder, nor a link`);
     if (!Number.isSafeInteger(entry.size) || entry.size! < 0) throw new ArchiveError(`${entry.path}: has a size that it cannot have`);
@@ -197,20 +220,22 @@ function checkPath(path: unknown): asserts path is string {
     throw new ArchiveError(`${String(path).slice(0, 200)}: a path that leads out of the lab`);
 }
 
-/** First up, then down: such a target leads where its text says, whatever links stand on the way, each of which is such a one too. */
-function checkLink(path: string, target: unknown): void {
-  const depth = path.split("/").length - 1;
-  const parts = typeof target === "string" ? target.split("/") : [];
-  const up = parts.findIndex((part) => part !== "..") < 0 ? parts.length : parts.findIndex((part) => part !== "..");
-  // hosts/NAME stays above
-  const inTree = path.startsWith("hosts/") && depth >= 2 && up <= depth - 2;
-  const down = parts.slice(up).every((part) => part !== ".." && part !== "" && !part.includes("\0"));
-  if (!inTree || !down || parts.length === 0) throw new ArchiveError(`${path}: a link that leads out of its host`);
+function checkLink(path: string, { target, absoluteTarget }: Partial<ListedEntry>): void {
+  const used = absoluteTarget ?? target;
+  if (typeof used !== "string" || used.startsWith("/") !== (absoluteTarget !== undefined) || !staysOnHost(path, used))
+    throw new ArchiveError(`${path}: a link that leads out of its host`);
 }
 
-async function unpack(entries: Entries, manifest: Manifest, folder: string): Promise<void> {
+async function unpack(entries: Entries, manifest: Manifest, folder: string, { signal, onProgress }: Progress): Promise<void> {
+  const total = manifest.entries.reduce((sum, { size }) => sum + size, 0);
+  let done = 0;
+  const advance = (bytes: number): void => {
+    signal?.throwIfAborted();
+    onProgress?.((done += bytes), total);
+  };
   const links: ListedEntry[] = [];
   for (const listed of manifest.entries) {
+    advance(0);
     const [head, data] = (await next(entries)) ?? [];
     const same =
       head !== undefined &&
@@ -223,13 +248,13 @@ async function unpack(entries: Entries, manifest: Manifest, folder: string): Pro
     const to = storedPath(folder, listed.path);
     if (listed.kind === "folder") await makeFolder(to, listed.mode);
     else if (listed.kind === "link") links.push(listed);
-    else await unpackFile(data, listed, to);
+    else await unpackFile(data, listed, to, advance);
   }
   if ((await next(entries)) !== undefined) throw new ArchiveError("there is more in the archive than its manifest says");
-  for (const link of links) symlinkSync(link.target, storedPath(folder, link.path));
+  for (const { path, target, absoluteTarget } of links) symlinkSync(storedTarget(folder, path, absoluteTarget ?? target), storedPath(folder, path));
 }
 
-async function unpackFile(data: AsyncIterable<Buffer>, listed: ListedEntry, to: string): Promise<void> {
+async function unpackFile(data: AsyncIterable<Buffer>, listed: ListedEntry, to: string, advance: (bytes: number) => void): Promise<void> {
   const hash = createHash("sha256");
   const file = await open(to, "wx", 0o600);
   try {
@@ -237,7 +262,10 @@ async function unpackFile(data: AsyncIterable<Buffer>, listed: ListedEntry, to: 
     for await (const part of data) {
       hash.update(part);
       await file.writeFile(part);
+      advance(part.length);
     }
+    const modified = new Date(listed.modifiedAt ?? NaN);
+    if (modified.getTime() > 0) await file.utimes(new Date(), modified);
   } finally {
     await file.close();
   }

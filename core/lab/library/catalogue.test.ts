@@ -191,7 +191,7 @@ describe("a clone", () => {
     expect(readFileSync(join(root, "var/lib/etcd/member/wal/0.wal"))).toEqual(Buffer.alloc(100_000, 7));
     expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
     // links lead to the same places of the copy, never to the original or out of the host
-    expect(readlinkSync(join(root, "root/data"))).toBe("../var/lib/etcd");
+    expect(readlinkSync(join(root, "root/data"))).toBe(join(root, "var/lib/etcd"));
     expect(readlinkSync(join(root, "root/up"))).toBe("../outside");
     expect(existsSync(join(copy, "run"))).toBe(false);
     expect(readLabFile(copy)).toMatchObject({ name: "two", copied: true });
@@ -240,7 +240,7 @@ describe("a saved lab", () => {
     const root = join(catalogue.folderOf(opened.id), "hosts/m1");
     expect(readFileSync(join(root, "var/lib/etcd/member/wal/0.wal"))).toEqual(Buffer.alloc(100_000, 7));
     expect(readFileSync(join(root, "root", `${"long-".repeat(30)}name é`), "utf8")).toBe("long");
-    expect(readlinkSync(join(root, "root/data"))).toBe("../var/lib/etcd");
+    expect(readlinkSync(join(root, "root/data"))).toBe(join(root, "var/lib/etcd"));
     expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
   });
 
@@ -301,9 +301,9 @@ describe("a saved lab", () => {
       entries.push([{ path: `lab/${path}`, kind: "file", mode: 0o644, size: 0, target: "", at: 0 }, Buffer.alloc(0)]);
     };
   const addLink =
-    (path: string, target: string) =>
+    (path: string, target: string, absoluteTarget?: string) =>
     (manifest: { entries: Record<string, unknown>[] }, entries: [TarEntry, Buffer][]): void => {
-      manifest.entries.push({ path, kind: "link", mode: 0o777, size: 0, target, sha256: "" });
+      manifest.entries.push({ path, kind: "link", mode: 0o777, size: 0, target, absoluteTarget, sha256: "" });
       entries.push([{ path: `lab/${path}`, kind: "link", mode: 0o777, size: 0, target, at: 0 }, Buffer.alloc(0)]);
     };
 
@@ -329,6 +329,9 @@ describe("a saved lab", () => {
     ["a link that goes up too far", addLink("hosts/m1/root/l", "../../m2"), "leads out of its host"],
     ["a link that goes down and up again", addLink("hosts/m1/root/l", "data/../../../.."), "leads out of its host"],
     ["a link in the lab's own folders", addLink("journal-link", "hosts"), "leads out of its host"],
+    ["an absolute target that goes up", addLink("hosts/m1/root/l", "data", "/../../x"), "leads out of its host"],
+    ["an absolute target that is relative", addLink("hosts/m1/root/l", "data", "../../../x"), "leads out of its host"],
+    ["a link in the place of run", addLink("run", ".", "/root"), "leads out of its host"],
     ["a link in the place of a host", addLink("hosts/m9", "m1"), "leads out of its host"],
     [
       "a file below a link",

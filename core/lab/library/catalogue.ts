@@ -10,8 +10,9 @@ import { blockOf } from "../../hosts/addresses.ts";
 import { CommandError } from "../contract/host.ts";
 import { type LabShape, type LabSummary, nameProblem, settledShape, shapeProblem } from "../contract/labs.ts";
 import { hasLab, isOpen, type LabFile, LabFolderError, lockLab, readLabFile, shapeOf, wasLocked, writeLabFile } from "./lab-file.ts";
-import { ARCHIVE_ENDING, ArchiveError, openArchive, saveArchive, sweepParts } from "./archive.ts";
+import { ARCHIVE_ENDING, ArchiveError, openArchive, type Progress, saveArchive, sweepParts } from "./archive.ts";
 import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";
+import { repairLinks } from "./host-links.ts";
 
 export interface CatalogueOptions {
   /** the library; made where it is not there */
@@ -118,14 +119,14 @@ export class LabCatalogue {
    * A copy of a lab that nobody has open.
    * @throws CommandError "lab-running" when somebody has
    */
-  async clone(id: string, name: string): Promise<string> {
+  async clone(id: string, name: string, signal?: AbortSignal): Promise<string> {
     this.checkName(name);
     const source = this.folderOf(id);
     const unlock = lock(source);
     try {
       const file = readFile(source, id);
       return await this.fill(async (made) => {
-        await copyLab(source, made);
+        await copyLab(source, made, signal);
         const { usedAt: _, ...rest } = file;
         writeLabFile(made, { ...rest, name, createdAt: this.options.now(), copied: true });
         return name;
@@ -181,14 +182,14 @@ export class LabCatalogue {
    * One file in the folder of saved labs, or at `path`.
    * @throws CommandError "lab-running" when somebody has the lab open
    */
-  async save(id: string, path?: string, ending = ARCHIVE_ENDING): Promise<{ readonly path: string; readonly bytes: number }> {
+  async save(id: string, path?: string, ending = ARCHIVE_ENDING, signal?: AbortSignal): Promise<{ readonly path: string; readonly bytes: number }> {
     const folder = this.folderOf(id);
     const unlock = lock(folder);
     try {
       const file = readFile(folder, id);
       const target = path ?? this.savePath(file.name, ending);
       if (existsSync(target)) throw failed(`${target} is there already`);
-      const bytes = await saveArchive(folder, target, { file, savedAt: this.options.now(), program: this.options.version });
+      const bytes = await saveArchive(folder, target, { file, savedAt: this.options.now(), program: this.options.version }, signal);
       return { path: target, bytes };
     } catch (error) {
       if (error instanceof ArchiveError) throw failed(error.message, error);
@@ -201,14 +202,14 @@ export class LabCatalogue {
   /**
    * A lab from a file that `save` wrote, here or elsewhere.
    * @param wanted its name; "" takes that of the file, with a number where another lab has it
-   * @throws CommandError "bad-archive" with what is wrong, naming the entry
+   * @throws CommandError "bad-archive" with what is wrong, naming the entry; the signal's reason
    */
-  async import(path: string, wanted: string): Promise<{ readonly id: string; readonly name: string }> {
+  async import(path: string, wanted: string, progress?: Progress): Promise<{ readonly id: string; readonly name: string }> {
     if (wanted !== "") this.checkName(wanted);
     let name = wanted;
     try {
       const id = await this.fill(async (made) => {
-        await openArchive(path, made);
+        await openArchive(path, made, progress);
         let file: LabFile | undefined;
         try {
           file = readLabFile(made);
@@ -319,7 +320,11 @@ export class LabCatalogue {
     const unlock = lock(made);
     try {
       const id = this.move(made, await make(made));
-      unlock(join(this.folder, id));
+      try {
+        repairLinks(join(this.folder, id), made);
+      } finally {
+        unlock(join(this.folder, id));
+      }
       return id;
     } catch (error) {
       try {

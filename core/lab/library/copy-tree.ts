@@ -1,10 +1,12 @@
 /** A lab's folder as a list of what is in it, its size on the disk, and a copy of it. Links are never followed. */
-import { constants } from "node:fs";
-import { chmod, copyFile, lstat, mkdir, readdir } from "node:fs/promises";
+import { constants, existsSync } from "node:fs";
+import { chmod, copyFile, lstat, mkdir, readdir, utimes } from "node:fs/promises";
 import { join, posix, relative, sep } from "node:path";
 import { lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
 import { shownName, storedPath } from "../../ground/platform/node/file-names.ts";
-import { PASSING_NAMES } from "./lab-file.ts";
+import { ORIGINALS } from "../faults/undo-records.ts";
+import { portableTarget, storedTarget } from "./host-links.ts";
+import { isLockFile } from "./lab-file.ts";
 
 export interface TreeEntry {
   /** below the lab's folder, with slashes */
@@ -14,7 +16,9 @@ export interface TreeEntry {
   readonly mode: number;
   /** bytes of a file */
   readonly size: number;
-  /** where a link leads, relative to where it stands and inside its host's tree; "" of others */
+  /** wall ms */
+  readonly modifiedAt: number;
+  /** where a link leads, as its host sees it; "" of others */
   readonly target: string;
 }
 
@@ -25,35 +29,27 @@ export async function* walkLab(folder: string): AsyncGenerator<TreeEntry> {
 
 async function* walk(folder: string, at: string): AsyncGenerator<TreeEntry> {
   for (const name of (await readdir(storedPath(folder, at))).map(shownName).sort()) {
-    if (at === "" && (PASSING_NAMES.has(name) || name.startsWith("lab.lock."))) continue;
     const path = at === "" ? name : `${at}/${name}`;
+    if (isTemporary(folder, path)) continue;
     const entry = lstatSync(storedPath(folder, path));
-    const { mode, size } = entry;
+    const { mode, size, mtimeMs } = entry;
     // Windows keeps no modes: elsewhere its scripts are still to run, and its keys to be their owner's alone
-    const common = { path, mode: process.platform === "win32" ? 0o700 : mode & 0o777 };
+    const common = { path, modifiedAt: Math.floor(mtimeMs), mode: process.platform === "win32" ? 0o700 : mode & 0o777 };
     if (entry.isDirectory()) {
       yield { ...common, kind: "folder", size: 0, target: "" };
       yield* walk(folder, path);
     } else if (entry.isFile()) yield { ...common, kind: "file", size, target: "" };
     else if (entry.isSymbolicLink()) {
-      const target = innerTarget(folder, path, readlinkSync(storedPath(folder, path)));
+      const target = portableTarget(folder, path, readlinkSync(storedPath(folder, path)));
       if (target !== undefined) yield { ...common, kind: "link", size: 0, target };
     }
   }
 }
 
-/**
- * A link of a host's tree in a form that leads to the same place from any folder that the lab lies in. A host sees its tree
- * as a whole file system, so what leads above it leads to its root (HostTree).
- * @returns undefined outside a host's tree, where no links are
- */
-function innerTarget(folder: string, path: string, target: string): string | undefined {
-  const [hosts, host, ...below] = path.split("/");
-  if (hosts !== "hosts" || host === undefined || below.length === 0) return undefined;
-  const root = join(folder, hosts, host);
-  const inside = target === root ? "/" : target.startsWith(root + sep) ? target.slice(root.length) : target;
-  const place = posix.resolve("/", posix.dirname(below.join("/")), inside.replaceAll(sep, "/"));
-  return posix.relative(posix.join("/", posix.dirname(below.join("/"))), place) || ".";
+/** Files of the running program. The originals that faults keep in `run` are part of the lab. */
+function isTemporary(folder: string, path: string): boolean {
+  if (path === "run") return !existsSync(join(folder, ORIGINALS));
+  return posix.dirname(path) === "run" ? path !== ORIGINALS : isLockFile(path);
 }
 
 /** What the folder takes on the disk, bytes. */
@@ -98,12 +94,16 @@ export async function makeFolder(path: string, mode: number): Promise<void> {
 }
 
 /** @param target an empty folder. Where the file system can, files share their blocks until one of them is written. */
-export async function copyLab(source: string, target: string): Promise<void> {
+export async function copyLab(source: string, target: string, signal?: AbortSignal): Promise<void> {
   for await (const entry of walkLab(source)) {
+    signal?.throwIfAborted();
     const to = storedPath(target, entry.path);
     if (entry.kind === "folder") await makeFolder(to, entry.mode);
-    else if (entry.kind === "file") await copyFile(storedPath(source, entry.path), to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
-    else symlinkSync(entry.target, to);
+    else if (entry.kind === "link") symlinkSync(storedTarget(target, entry.path, entry.target), to);
+    else {
+      await copyFile(storedPath(source, entry.path), to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
+      await utimes(to, new Date(), new Date(entry.modifiedAt));
+    }
   }
 }
 

@@ -8,6 +8,7 @@ import type { Lab } from "../lab.ts";
 import type { DrillCommands } from "../contract/drills.ts";
 import { DOCUMENT_ENDING } from "./archive.ts";
 import { copyToHome } from "./handed-file.ts";
+import { Imports } from "./imports.ts";
 import { LabFolderError } from "./lab-file.ts";
 import type { LabCatalogue } from "./catalogue.ts";
 import { type DrillsHost, isDrillLab, type MakeDrillsHost } from "./drills-host.ts";
@@ -39,12 +40,14 @@ export class LabDesk implements LabHosts {
   /** one after the other for each lab: what is being closed cannot be opened meanwhile */
   private readonly queues = new Map<string, Promise<unknown>>();
   private readonly tour: TourLab;
+  private readonly imports: Imports;
   private closed = false;
 
   private constructor(
     private readonly options: DeskOptions,
     private home: string,
   ) {
+    this.imports = new Imports(options.catalogue);
     this.tour = new TourLab({ ...options, vacate: (id) => this.vacate(id) });
   }
 
@@ -68,6 +71,7 @@ export class LabDesk implements LabHosts {
       command: (name, args) => this.execute(window, name, args),
       closed: () => {
         this.windows.delete(window);
+        void this.imports.cancel(window);
         this.before.delete(window);
       },
     });
@@ -77,7 +81,7 @@ export class LabDesk implements LabHosts {
 
   /** Puts a saved lab into the library and starts it. @returns its id @throws CommandError */
   async takeSavedLab(path: string): Promise<string> {
-    const { id } = await this.options.catalogue.import(path, "");
+    const { id } = await this.imports.run(path, "");
     await this.inTurn(id, () => this.start(id));
     return id;
   }
@@ -91,6 +95,7 @@ export class LabDesk implements LabHosts {
 
   async close(): Promise<void> {
     this.closed = true;
+    await this.imports.cancel();
     await (await this.drills)?.close();
     await Promise.allSettled(this.queues.values());
     await Promise.all([this.tour.end(), ...[...this.running.values()].map((lab) => lab.close())]);
@@ -116,8 +121,12 @@ export class LabDesk implements LabHosts {
       }
       case "labs.import": {
         const { path, name: called } = args as Args<"labs.import">;
-        return (await catalogue.import(path, called)) satisfies Reply<"labs.import">;
+        return (await this.imports.run(path, called, window)) satisfies Reply<"labs.import">;
       }
+      case "labs.importProgress":
+        return (this.imports.progressOf(window) ?? null) satisfies Reply<"labs.importProgress">;
+      case "labs.cancelImport":
+        return this.imports.cancel(window);
       case "labs.rename":
         return this.rename(args as Args<"labs.rename">);
       case "labs.delete":

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { decodeText } from "../../ground/platform/decode-text.ts";
 import { isHeld, isLocked, lockFileNow, locksHold } from "../../ground/platform/node/file-lock.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
 import { APISERVER_PORT, type HostAddress } from "../../hosts/addresses.ts";
@@ -52,8 +53,9 @@ const VERSION = 3;
 const LOCK = "lab.lock";
 /** At the lock of a holder who cannot be seen from here. */
 const LOOKS = 3;
-/** Of this process alone, or of one opening: no part of the lab. */
-export const PASSING_NAMES: ReadonlySet<string> = new Set([LOCK, "run"]);
+
+/** @param name of a file in a lab's directory */
+export const isLockFile = (name: string): boolean => name === LOCK || name.startsWith(`${LOCK}.`);
 
 export function hasLab(folder: string): boolean {
   return existsSync(join(folder, FILE));
@@ -65,7 +67,7 @@ export function readLabFile(folder: string): LabFile | undefined {
   if (!existsSync(path)) return undefined;
   let value: unknown;
   try {
-    value = JSON.parse(readFileSync(path, "utf8"));
+    value = JSON.parse(decodeText(readFileSync(path)));
   } catch (error) {
     throw new LabFolderError("lab-unreadable", `${path} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
   }

@@ -9,6 +9,7 @@ import type { ServiceNews } from "../observed/service-news.ts";
 import { Telemetry } from "../observed/telemetry.ts";
 import type { Registry } from "../registry/registry.ts";
 import type { HostListener, LabHosts } from "./lab-hosts.ts";
+import type { StateKeeper } from "./state-keeper.ts";
 
 interface Concerned {
   readonly clock: Clock;
@@ -19,10 +20,11 @@ interface Concerned {
   readonly registry: Registry;
   readonly lookouts: Lookouts;
   readonly services: ServiceNews;
+  readonly keeper: StateKeeper;
 }
 
 export function hostNews(parts: Concerned): HostListener {
-  const { seen, mail, faults, registry, services } = parts;
+  const { seen, mail, faults, registry, services, keeper } = parts;
   const telemetry = memberNews(parts);
   return {
     word: (host, word) => telemetry.accept(host, word),
@@ -31,6 +33,7 @@ export function hostNews(parts: Concerned): HostListener {
       seen.feed.member(host.view());
       registry.turned(host.name, host.apiservers.runs);
       services.tellSoon();
+      keeper.changed();
     },
     processTurned(host, state, failure) {
       const [text, tone] = processWords(state, failure);
@@ -38,6 +41,8 @@ export function hostNews(parts: Concerned): HostListener {
       if (down && state !== "paused") mail.lost(host);
       seen.note({ host, kind: "process", text, tone, what: down ? "down" : "up" });
       faults.processTurned(host, state === "paused");
+      // a member must not reach its peers over a cut link while its hello is being answered
+      if (state === "starting" && faults.list().length > 0) faults.tell();
     },
   };
 }

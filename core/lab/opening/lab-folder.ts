@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { type AddressPlan, blockOf, type HostAddress, planAddresses, planPorts } from "../../hosts/addresses.ts";
 import { type LabShape, PLAIN_SHAPE, settledShape, shapeProblem } from "../contract/labs.ts";
 import { AddressMove } from "../library/address-move.ts";
+import { repairLinks } from "../library/host-links.ts";
 import { type LabFile, lockLab, readLabFile, shapeOf, writeLabFile } from "../library/lab-file.ts";
 import { refuseLaterSideFiles } from "../side-files.ts";
 import type { LabOptions } from "./lab-options.ts";
@@ -42,6 +43,7 @@ export class LabFolder {
     try {
       const known = readLabFile(folder);
       refuseLaterSideFiles(folder);
+      repairLinks(folder);
       const opened = known !== undefined && known.addresses.length > 0 ? known : undefined;
       const shape = known === undefined ? wanted : shapeOf(known);
       const createdAt = known?.createdAt ?? clock.now();

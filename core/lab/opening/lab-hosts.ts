@@ -10,7 +10,7 @@ import { furnishKubeconfigs, furnishKubelet, furnishManifests } from "../../host
 import { type HostPki, LabHostMachine } from "../../hosts/lab-host.ts";
 import { LabPki } from "../../hosts/member/lab-pki.ts";
 import type { SpawnMember } from "../../hosts/member/member-process.ts";
-import type { ShellWorld } from "../../hosts/shell/world.ts";
+import type { HostFiles, ShellWorld } from "../../hosts/shell/world.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import { statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { ApiserverWord } from "../../ground/probe/apiserver-channel.ts";
@@ -19,6 +19,7 @@ import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
 import { CommandError } from "../contract/host.ts";
 import type { LabShape } from "../contract/labs.ts";
 import type { ProcessState } from "../contract/state.ts";
+import type { ReplacedFile } from "../faults/file-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
 
 export interface HostsOptions {
@@ -34,6 +35,8 @@ export interface HostsOptions {
   readonly original: readonly HostAddress[];
   /** from the addresses that a lab had when it was last open; undefined: it is new */
   readonly move: AddressMove | undefined;
+  /** files whose originals need the new addresses too */
+  readonly replaced: readonly ReplacedFile[];
   /** it is of kubeadm, and from before scheduler and controller manager were pods */
   readonly lacksParts: boolean;
   readonly clock: Clock;
@@ -129,13 +132,20 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
   if (move === undefined) enable(shape.empty === true ? hosts : hosts.slice(0, options.founders ?? shape.voters), shape);
   else if (!move.isNone) {
     for (const host of hosts) {
-      move.apply(host.name, host.files);
-      etcd?.readdress(host.files, host.address);
-      kubernetes.readdress(host.files, host.address);
+      move.apply(host.name, host.files, options.replaced);
+      for (const files of [host.files, ...options.replaced.map((file) => withOriginal(host.files, file))]) {
+        etcd?.readdress(files, host.address);
+        kubernetes.readdress(files, host.address);
+      }
       host.reload();
     }
   }
   return hosts;
+}
+
+/** A host's files as they would be with that original back in place. */
+function withOriginal(tree: HostTree, { real, original }: ReplacedFile): HostFiles {
+  return { root: tree.root, shown: (path) => tree.shown(path), real: (name, cwd) => (tree.real(name, cwd) === real ? original : tree.real(name, cwd)) };
 }
 
 /** For a lab of an earlier release, whose API servers did the work of these. */

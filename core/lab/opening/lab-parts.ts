@@ -7,6 +7,7 @@ import { KeyBook } from "../contract/key-book.ts";
 import { LAB_USERS } from "../contract/labs.ts";
 import { RECORDING_MS_MAX } from "../contract/recording.ts";
 import { DataDir } from "../disk/data-dir.ts";
+import { FileFaults, type ReplacedFile } from "../faults/file-faults.ts";
 import { LabFaults } from "../faults/lab-faults.ts";
 import { Mail } from "../faults/mail.ts";
 import { Keys } from "../keys/keys.ts";
@@ -27,6 +28,7 @@ import type { LabFolder } from "./lab-folder.ts";
 import { LabHosts } from "./lab-hosts.ts";
 import type { LabOptions } from "./lab-options.ts";
 import { shellWorld } from "./shell-world.ts";
+import { StateKeeper } from "./state-keeper.ts";
 
 export interface LabParts extends CommandedParts {
   readonly hosts: LabHosts;
@@ -34,6 +36,7 @@ export interface LabParts extends CommandedParts {
   readonly glances: Glances;
   readonly services: ServiceNews;
   readonly world: ShellWorld;
+  readonly keeper: StateKeeper;
   /** undefined: there is nothing to do once a leader is elected */
   readonly founding: Founding | undefined;
 }
@@ -45,11 +48,15 @@ type Readers = Pick<LabParts, "keys" | "follower" | "pastKeys" | "registry" | "l
 export function assemble(options: LabOptions, folder: LabFolder): LabParts {
   const { clock } = options;
   const { shape, plan, move, lacksParts, file } = folder;
+  const fileFaults = new FileFaults(options.folder, () => clock.now());
   // the one circle: the units of a host run scripts, and a script may ask for everything
-  const hosts = new LabHosts({ ...options, shape, plan: plan.hosts, folded: plan.folded, original: file.original, move, lacksParts, world: () => world });
+  const furnish = (replaced: readonly ReplacedFile[]): LabHosts =>
+    new LabHosts({ ...options, shape, plan: plan.hosts, folded: plan.folded, original: file.original, move, replaced, lacksParts, world: () => world });
+  const hosts = move?.isNone === false ? fileFaults.whileReaddressing(furnish) : furnish([]);
   const watched = watch(options, file.name, hosts);
   const { seen } = watched;
-  const { mail, faults } = makeBreakable(options, watched);
+  const { mail, faults } = makeBreakable(options, watched, fileFaults, () => keeper.changed());
+  const keeper: StateKeeper = new StateKeeper({ folder: options.folder, clock, hosts, faults, move });
   if (move !== undefined) renewUnlessExpiredOnPurpose(options, hosts, faults);
   folder.remember();
   const readers = makeReaders(options, watched);
@@ -57,12 +64,12 @@ export function assemble(options: LabOptions, folder: LabFolder): LabParts {
   const { lookouts, glances } = attend(options, watched, readers);
   const world: ShellWorld = shellWorld(options, hosts, faults, mail, readers.keys);
   const services = new ServiceNews(hosts.all, seen, clock);
-  hosts.listen(hostNews({ clock, hosts, seen, mail, faults, registry: readers.registry, lookouts, services }));
+  hosts.listen(hostNews({ clock, hosts, seen, mail, faults, registry: readers.registry, lookouts, services, keeper }));
   for (const host of hosts.all) seen.feed.member(host.view());
   services.tellSoon();
   const terminals = new LabTerminals(world, seen.feed);
   const founding = foundingOf(options, folder, watched, readers.keys, world);
-  return { ...watched, ...readers, mail, faults, lookouts, glances, services, world, terminals, founding };
+  return { ...watched, ...readers, mail, faults, lookouts, glances, services, world, terminals, founding, keeper };
 }
 
 function watch({ id, folder, version, clock }: LabOptions, name: string, hosts: LabHosts): Watched {
@@ -83,11 +90,11 @@ function watch({ id, folder, version, clock }: LabOptions, name: string, hosts: 
   return { hosts, seen, disk: new DataDir(), countExpired };
 }
 
-function makeBreakable({ folder, clock }: LabOptions, { hosts, seen, disk, countExpired }: Watched): Breakable {
+function makeBreakable({ clock }: LabOptions, { hosts, seen, disk, countExpired }: Watched, files: FileFaults, faultsChanged: () => void): Breakable {
   const names = hosts.all.map((host) => host.name);
   const mail = new Mail({ hosts: names, send: (host, word) => hosts.machine(host).member.send(word), onChange: (view) => seen.feed.setMail(view) });
   const faults = new LabFaults({
-    folder,
+    files,
     names,
     now: () => clock.now(),
     hosts: hosts.all,
@@ -95,6 +102,7 @@ function makeBreakable({ folder, clock }: LabOptions, { hosts, seen, disk, count
     mail,
     feed: seen.feed,
     note: (what) => seen.note(what),
+    faultsChanged,
     filesChanged() {
       disk.forget();
       countExpired();

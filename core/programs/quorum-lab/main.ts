@@ -35,7 +35,7 @@ async function run(): Promise<number> {
     case "sh":
       return (await import("./run-sh.ts")).runSh(args, version, stop.signal);
     case "lab":
-      return (await import("./run-lab.ts")).runLab(args, version);
+      return (await import("./run-lab.ts")).runLab(args, version, stop.signal);
     case "exam":
       return (await import("./run-exam.ts")).runExam(args, version, stop.signal);
     case "drill":

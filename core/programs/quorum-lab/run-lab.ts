@@ -4,6 +4,8 @@ import { createInterface } from "node:readline/promises";
 import { CommandError } from "../../lab/contract/host.ts";
 import type { LabShape } from "../../lab/contract/labs.ts";
 import { LabCatalogue, type LabEntry, LabFolderError } from "../../lab/index.ts";
+import { ARCHIVE_ENDING } from "../../lab/library/archive.ts";
+import { ProgressLine } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
 import { libraryFolder, savedFolder } from "./folders.ts";
 
@@ -11,19 +13,23 @@ export function openCatalogue(library: string | undefined, version: string): Lab
   return new LabCatalogue({ folder: library ?? libraryFolder(), saved: savedFolder(library), version, now: () => Date.now() });
 }
 
-/** @returns 0, or 1 where it could not be done */
-export async function runLab(args: LabArguments, version: string): Promise<number> {
+/** @returns 0; 1 where it could not be done; 130 when it was interrupted */
+export async function runLab(args: LabArguments, version: string, signal: AbortSignal): Promise<number> {
   try {
-    await perform(args, openCatalogue(args.library, version));
+    await perform(args, openCatalogue(args.library, version), signal);
     return 0;
   } catch (error) {
+    if (signal.aborted) {
+      process.stderr.write("quorum-lab: interrupted; nothing was changed\n");
+      return 130;
+    }
     if (!(error instanceof CommandError || error instanceof LabFolderError)) throw error;
     process.stderr.write(`quorum-lab: ${error.message}\n`);
     return 1;
   }
 }
 
-async function perform({ request, json }: LabArguments, catalogue: LabCatalogue): Promise<void> {
+async function perform({ request, json }: LabArguments, catalogue: LabCatalogue, signal: AbortSignal): Promise<void> {
   const say = (text: string): void => void process.stdout.write(`${text}\n`);
   switch (request.verb) {
     case "list": {
@@ -39,7 +45,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalogue)
       return;
     }
     case "clone": {
-      const id = await catalogue.clone(catalogue.find(request.lab), request.name);
+      const id = await catalogue.clone(catalogue.find(request.lab), request.name, signal);
       say(`${request.name} is a copy of ${request.lab}. Start it: quorum-lab --lab ${id}`);
       return;
     }
@@ -55,12 +61,19 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalogue)
       return;
     }
     case "save": {
-      const { path, bytes } = await catalogue.save(catalogue.find(request.lab), request.file === undefined ? undefined : resolve(request.file));
+      const { path, bytes } = await catalogue.save(
+        catalogue.find(request.lab),
+        request.file === undefined ? undefined : resolve(request.file),
+        ARCHIVE_ENDING,
+        signal,
+      );
       say(`${path} (${sizeWords(bytes)})`);
       return;
     }
     case "open": {
-      const { id, name } = await catalogue.import(resolve(request.file), request.name);
+      await catalogue.sweep();
+      const line = new ProgressLine((done, total) => `Unpacking: ${Math.floor((done / total) * 100)}% of ${sizeWords(total)}`);
+      const { id, name } = await catalogue.import(resolve(request.file), request.name, { signal, onProgress: line.update }).finally(() => line.end());
       say(`${name} is in your library. Start it: quorum-lab --lab ${id}`);
     }
   }

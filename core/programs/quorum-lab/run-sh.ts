@@ -3,6 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createLab, spawnNodeMember } from "../../lab/index.ts";
+import { mayElectLeader } from "../../lab/faults/quorum.ts";
+import { hasLab } from "../../lab/library/lab-file.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import { withInstalledPrograms } from "../../hosts/shell/programs.ts";
 import { runScript } from "../../hosts/shell/script-runner.ts";
@@ -13,6 +15,8 @@ import { openCatalogue } from "./run-lab.ts";
 import { labFolder } from "./which-lab.ts";
 
 const LEADER_WAIT_MS = 30_000;
+/** In a lab that was left without a quorum. */
+const NO_QUORUM_WAIT_MS = 5000;
 
 /** @returns the last command's exit code; 130 when it was interrupted */
 export async function runSh(args: ShArguments, version: string, signal: AbortSignal): Promise<number> {
@@ -22,6 +26,7 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
   const folder = args.lab === undefined || catalogue === undefined ? mkdtempSync(join(tmpdir(), "quorum-lab-")) : labFolder(args.lab, catalogue);
   const terminal = processTerminal();
   try {
+    if (!fresh && !hasLab(folder)) terminal.err(`lab: there is no lab ${args.lab}; creating one in ${folder}\n`);
     const lab = await createLab({
       folder,
       ...(catalogue !== undefined && { otherBlocks: catalogue.otherBlocks(catalogue.idOf(folder)) }),
@@ -38,8 +43,10 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       const host = lab.world.host(args.host);
       if (host === undefined) throw new UsageError(`no host ${args.host} in this lab: ${lab.world.hostNames().join(", ")}`);
       lab.start();
+      await lab.whenRestored(signal);
       const expected = lab.hosts.some((one) => one.member.runs);
-      if (expected && !(await lab.waitForLeader(LEADER_WAIT_MS, signal)) && !signal.aborted) {
+      const waitMs = mayElectLeader(lab.hosts, lab.faults.list()) ? LEADER_WAIT_MS : NO_QUORUM_WAIT_MS;
+      if (expected && !(await lab.waitForLeader(waitMs, signal)) && !signal.aborted) {
         terminal.err("lab: no member serves; the script runs all the same\n");
       } else if (!(await lab.whenFounded(LEADER_WAIT_MS)) && !signal.aborted) {
         terminal.err("lab: its learners and users are not all there yet; the script runs all the same\n");

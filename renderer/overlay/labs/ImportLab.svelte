@@ -1,6 +1,7 @@
 <!-- A lab from a file that was saved here or sent by somebody. -->
 <script lang="ts">
-  import { nameProblem } from "../../../core/lab/contract/labs.ts";
+  import { onDestroy } from "svelte";
+  import { type ImportProgress, nameProblem } from "../../../core/lab/contract/labs.ts";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";
@@ -9,9 +10,31 @@
   const t = text.labs;
   let path = $state("");
   let name = $state("");
+  let unpacking = $state(false);
+  let progress = $state<ImportProgress | null>(null);
+  const PROGRESS_MS = 300;
+
+  // a call that fails here fails for the import too, which reports it
+  $effect(() => {
+    if (!unpacking) return;
+    const timer = setInterval(
+      () =>
+        lab.call("labs.importProgress", {}).then(
+          (now) => (progress = now),
+          () => undefined,
+        ),
+      PROGRESS_MS,
+    );
+    return () => clearInterval(timer);
+  });
+  onDestroy(() => {
+    if (unpacking) lab.call("labs.cancelImport", {}).catch(() => undefined);
+  });
 
   async function go(): Promise<void> {
-    const { id } = await lab.call("labs.import", { path: path.trim(), name });
+    progress = null;
+    unpacking = true;
+    const { id } = await lab.call("labs.import", { path: path.trim(), name }).finally(() => (unpacking = false));
     await labs.load();
     screen.dialog = { kind: "labs", page: { name: "open", id } };
   }
@@ -20,7 +43,8 @@
 <LabForm
   hint={t.importHint}
   go={t.importGo}
-  doing={t.importing}
+  doing={progress === null || progress.total === 0 ? t.importing : t.importingShare(progress.done / progress.total)}
+  cancellable
   ready={path.trim() !== "" && (name === "" || nameProblem(name) === "")}
   testid="lab-go"
   {onback}

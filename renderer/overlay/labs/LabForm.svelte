@@ -11,6 +11,8 @@
     readonly go: string;
     readonly doing: string;
     readonly danger?: boolean;
+    /** leaving the form cancels what is under way */
+    readonly cancellable?: boolean;
     /** the form can be sent */
     readonly ready: boolean;
     readonly testid: string;
@@ -19,7 +21,7 @@
     readonly ongo: () => Promise<void>;
     readonly children?: Snippet;
   }
-  const { hint, warning = "", go, doing, danger = false, ready, testid, onback, ongo, children }: Props = $props();
+  const { hint, warning = "", go, doing, danger = false, cancellable = false, ready, testid, onback, ongo, children }: Props = $props();
   let failure = $state("");
   let underWay = $state(false);
 
@@ -42,7 +44,9 @@
   {#if warning !== ""}<p class="small warn">{warning}</p>{/if}
   <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">{underWay ? doing : failure === "" ? hint : failure}</p>
   <footer>
-    <button type="button" class="btn" disabled={underWay} onclick={onback}>{text.labs.back}</button>
+    <button type="button" class="btn" disabled={underWay && !cancellable} onclick={onback}>
+      {underWay && cancellable ? text.labs.cancel : text.labs.back}
+    </button>
     <button class="btn {danger ? 'danger' : 'main'}" disabled={underWay || !ready || !lab.online} data-testid={testid}>{go}</button>
   </footer>
 </form>

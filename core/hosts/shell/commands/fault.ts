@@ -28,6 +28,7 @@ ${ofHosts}  fault kill|pause|resume A           the process of A
   fault power-off A                   the whole host: nobody answers there until this is undone
   fault undo ID                       one fault, by its name in the list
   fault heal                          all of them
+  fault forget ID                     takes a file fault off the list: the files stay as they are, their originals are deleted
 `;
 
 const fault: ShellCommand = async (io, shell) => {
@@ -46,7 +47,7 @@ const fault: ShellCommand = async (io, shell) => {
     io.stdout.write(said);
     return 0;
   } catch (error) {
-    io.stderr.write(`fault: ${error instanceof Error ? error.message : String(error)}\n`);
+    for (const line of (error instanceof Error ? error.message : String(error)).split("\n")) io.stderr.write(`fault: ${line}\n`);
     return 1;
   }
 };
@@ -90,9 +91,14 @@ function perform(world: ShellWorld, verb: string, args: readonly string[], oneWa
     case "resume":
       faults.resume(host(0));
       return `etcd on ${host(0)} goes on\n`;
-    case "undo":
+    case "undo": {
       if (args[0] === undefined) return undefined;
-      faults.undo(args[0]);
+      const remark = faults.undo(args[0]);
+      return (remark === "" ? "" : `nothing was left to undo: ${remark}\n`) + listed(faults);
+    }
+    case "forget":
+      if (args[0] === undefined) return undefined;
+      faults.forget(args[0]);
       return listed(faults);
     case "heal":
       faults.heal();

@@ -28,9 +28,15 @@ const tables = new WeakMap<FaultDesk, readonly LinkRule[]>();
 let numbers = 0;
 
 /** All of the lab. A rule is gone as soon as its faults are: `fault heal` and the window undo them, too. */
-function rulesIn(desk: FaultDesk): readonly LinkRule[] {
+export function rulesIn(desk: FaultDesk): readonly LinkRule[] {
   const known = new Set(desk.list().map(({ id }) => id));
   return (tables.get(desk) ?? []).filter(({ faults }) => faults.some((id) => known.has(id)));
+}
+
+/** The rules of a lab that is opened again; their faults are on the board already. */
+export function restoreRules(desk: FaultDesk, rules: readonly LinkRule[]): void {
+  tables.set(desk, rules);
+  numbers = Math.max(numbers, ...rules.map(({ number }) => number));
 }
 
 export function rulesOf({ host, world }: ShellControl, program: LinkRule["program"]): readonly LinkRule[] {

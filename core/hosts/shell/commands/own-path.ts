@@ -28,12 +28,12 @@ function seen(look: () => Stats | undefined): Stats | undefined {
 }
 
 /** Where a link leads, in the host's names. */
-export function targetOf(host: ShellHost, real: string): string {
+export function targetOf(host: Pick<ShellHost, "files">, real: string): string {
   const target = readlinkSync(real);
   return target.startsWith("/") ? host.files.shown(target) : target;
 }
 
 /** What to write into a link, so that the machine's programs can follow it, too. */
-export function targetFor(host: ShellHost, target: string): string {
+export function targetFor(host: Pick<ShellHost, "files">, target: string): string {
   return target.startsWith("/") && !linksAreFiles ? host.files.root + target : target;
 }

@@ -1,9 +1,10 @@
 /** scp between the hosts of a lab, files and (with -r) folders: `scp m2:/root/a.db .`, `scp a.db m1:/root/ m3:/tmp`-like lists of sources. */
-import { dirname } from "node:path";
+import { dirname, join } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand } from "./command.ts";
+import { targetFor, targetOf } from "./own-path.ts";
 import { filledIn, isFolder, locate, type Place } from "./remote-place.ts";
-import { cpSync, existsSync, mkdirSync } from "../../../ground/platform/rights/fs.ts";
+import { cpSync, existsSync, lstatSync, mkdirSync, readdirSync, rmSync, symlinkSync } from "../../../ground/platform/rights/fs.ts";
 import { Arguments } from "../../../programs/text/getopt.ts";
 import { whyAbsent } from "../../../programs/why-absent.ts";
 
@@ -59,7 +60,17 @@ function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): 
   }
   // a loop over all hosts comes to this one too
   if (real !== source.real) cpSync(source.real, real, { recursive, preserveTimestamps: options.has("p"), verbatimSymlinks: true });
+  if (source.host !== target.host) retargetLinks(source, source.real, target, real);
   return true;
+}
+
+/** An absolute link is stored with the root of its host, which the copy must not keep. */
+function retargetLinks(source: Place, from: string, target: Place, to: string): void {
+  const stats = lstatSync(from);
+  if (stats.isDirectory()) for (const name of readdirSync(from)) retargetLinks(source, join(from, name), target, join(to, name));
+  if (!stats.isSymbolicLink()) return;
+  rmSync(to);
+  symlinkSync(targetFor(target.host, targetOf(source.host, from)), to);
 }
 
 export const commands: Commands = { scp };

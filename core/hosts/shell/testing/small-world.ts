@@ -153,7 +153,9 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       list: () => [...faults.values()],
       undo: (id) => {
         if (!faults.delete(id)) throw new Error(`no fault is called ${id}`);
+        return "";
       },
+      forget: (id) => void faults.delete(id),
       heal: () => faults.clear(),
     },
     steps: {

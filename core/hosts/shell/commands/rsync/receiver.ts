@@ -5,6 +5,7 @@ import { shownName, storedName } from "../../../../ground/platform/node/file-nam
 import * as fs from "../../../../ground/platform/rights/fs.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import type { HostFiles } from "../../world.ts";
+import { targetFor, targetOf } from "../own-path.ts";
 import type { Filters } from "./filters.ts";
 import type { Options } from "./options.ts";
 import type { Report } from "./report.ts";
@@ -121,13 +122,13 @@ export class Receiver {
   }
 
   private link(entry: Entry, real: string, there: fs.Stats | undefined): void {
-    const leads = fs.readlinkSync(entry.real);
-    const isSame = (stats: fs.Stats, place: string): boolean => stats.isSymbolicLink() && fs.readlinkSync(place) === leads;
+    const leads = targetOf(entry, entry.real);
+    const isSame = (stats: fs.Stats, place: string): boolean => stats.isSymbolicLink() && targetOf(this.to, place) === leads;
     if (there !== undefined && isSame(there, real)) return;
     if (this.earlier(entry, isSame) === undefined) this.report.item(`${entry.path} -> ${leads}`, "cL", there?.isSymbolicLink() === true ? "c" : undefined);
     if (this.dry) return;
     if (there !== undefined && !this.keep(entry.path, real)) fs.unlinkSync(real);
-    fs.symlinkSync(leads, real);
+    fs.symlinkSync(targetFor(this.to, leads), real);
     if (this.options.keeps("times")) fs.lutimesSync(real, entry.stats.atime, entry.stats.mtime);
   }
 

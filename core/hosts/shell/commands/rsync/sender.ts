@@ -11,6 +11,8 @@ export interface Entry {
   /** below the destination; "" is that itself */
   readonly path: string;
   readonly real: string;
+  /** of the host that it is on */
+  readonly files: HostFiles;
   readonly stats: Stats;
   /** by their names */
   readonly within: Map<string, Entry>;
@@ -73,7 +75,7 @@ export class Sender {
     const follows = this.options.has("copy-links");
     // as the host follows links: none leads out of it
     const real = follows ? files.real(files.shown(place)) : place;
-    return { path, real, stats: follows ? statSync(real) : lstatSync(real), within: new Map(), isWhole: false };
+    return { path, real, files, stats: follows ? statSync(real) : lstatSync(real), within: new Map(), isWhole: false };
   }
 
   /** @param above real folders on the way here: a link that is followed may lead back to one */

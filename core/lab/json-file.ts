@@ -1,0 +1,20 @@
+/** The JSON files of a lab, which a person may have saved with an editor that writes a byte order mark. */
+import { existsSync, readFileSync } from "node:fs";
+import { decodeText } from "../ground/platform/decode-text.ts";
+import { CommandError } from "./contract/host.ts";
+import { LabFolderError } from "./library/lab-file.ts";
+
+/**
+ * @param check throws a CommandError that names the invalid field
+ * @returns undefined if the file does not exist
+ * @throws LabFolderError "lab-unreadable"
+ */
+export function readJsonFile<T>(path: string, check: (value: unknown) => T): T | undefined {
+  if (!existsSync(path)) return undefined;
+  try {
+    return check(JSON.parse(decodeText(readFileSync(path))));
+  } catch (error) {
+    if (!(error instanceof SyntaxError || error instanceof CommandError)) throw error;
+    throw new LabFolderError("lab-unreadable", `${path} cannot be read: ${error.message}`);
+  }
+}

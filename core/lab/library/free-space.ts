@@ -1,0 +1,17 @@
+/** Whether a saved lab fits on the disk, asked before anything is unpacked. */
+import { statfs } from "node:fs/promises";
+
+/** Left free for the lab's members and for the rest of the machine. */
+const RESERVE_BYTES = 64 * 1024 ** 2;
+
+/** @param sizes of the files and directories that are to be created in `folder` @returns "" if they fit */
+export async function spaceProblem(folder: string, sizes: readonly number[]): Promise<string> {
+  // some network and virtual file systems report no numbers: there a failed write reports the problem
+  const disk = await statfs(folder).catch(() => undefined);
+  if (disk === undefined || disk.blocks === 0) return "";
+  const needed = sizes.reduce((sum, size) => sum + size, RESERVE_BYTES);
+  const free = disk.bavail * disk.bsize;
+  return needed <= free ? "" : `not enough disk space: the lab needs ${mebibytes(needed)} MiB, and ${mebibytes(free)} MiB are free`;
+}
+
+const mebibytes = (bytes: number): number => Math.round(bytes / 1024 ** 2);

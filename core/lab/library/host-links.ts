@@ -1,0 +1,112 @@
+/**
+ * The symbolic links of a lab's hosts, when the lab changes its place. An absolute link is stored with the real path of its host's root in
+ * front, so that programs of this machine can follow it; that prefix is wrong once the lab has been moved or copied.
+ */
+import { existsSync, readdirSync, realpathSync, renameSync, rmSync } from "node:fs";
+import { join, posix } from "node:path";
+import { placesBelow } from "../../ground/platform/node/follow-links.ts";
+import { linksAreFiles, lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
+import { ORIGINALS, readUndoRecords } from "../faults/undo-records.ts";
+
+/** The name of an original starts with the host that it came from. */
+const IN_ORIGINAL = new RegExp(`^(${ORIGINALS}/[^/]+/hosts_([a-z0-9-]+)_[^/]*)/.`, "s");
+const ON_HOST = /^(hosts\/([a-z0-9-]+))\/./s;
+
+/** @param path below the lab's directory @returns its host, and the directory that a relative link there must not leave */
+function homeOf(path: string): { readonly top: string; readonly host: string } | undefined {
+  const [, top, host] = ON_HOST.exec(path) ?? IN_ORIGINAL.exec(path) ?? [];
+  return top === undefined || host === undefined ? undefined : { top, host };
+}
+
+function rootOf(folder: string, host: string): string {
+  const root = join(realpathSync.native(folder), "hosts", host);
+  return existsSync(root) ? realpathSync.native(root) : root;
+}
+
+/**
+ * Whether a link at `path` with this target stays on its host when the operating system follows it. A target that goes first up and then down
+ * leads where its text says, provided that every link on the way is such a link too.
+ * @param target as the host sees it
+ */
+export function staysOnHost(path: string, target: string): boolean {
+  const home = homeOf(path);
+  if (home === undefined || target === "" || target.includes("\0")) return false;
+  const names = target.split("/");
+  const up = names.lastIndexOf("..") + 1;
+  return names.slice(0, up).every((name) => name === "..") && up < path.slice(home.top.length + 1).split("/").length;
+}
+
+/** The link at `path` in a form that does not depend on the lab's place. @returns undefined outside the hosts, where a lab has no links */
+export function portableTarget(folder: string, path: string, stored: string): string | undefined {
+  const home = homeOf(path);
+  if (home === undefined) return undefined;
+  const target = shownTarget(folder, home.host, stored);
+  if (staysOnHost(path, target)) return target;
+  // on a host, ".." of the root is the root
+  if (target.startsWith("/")) return posix.resolve(target);
+  const directory = directoryOnHost(folder, path, home.top);
+  const place = posix.resolve(directory, target);
+  const relative = posix.relative(directory, place) || ".";
+  return staysOnHost(path, relative) ? relative : place;
+}
+
+function directoryOnHost(folder: string, path: string, top: string): string {
+  const records = top.startsWith(ORIGINALS) ? readUndoRecords(folder) : [];
+  const origin = records.flatMap(({ undo }) => undo).find((undo) => undo.how === "moved" && undo.to === top);
+  return posix.dirname((origin?.how === "moved" ? origin.from + path.slice(top.length) : path).replace(/^hosts\/[^/]+|^(?!\/)/, "/"));
+}
+
+/** A portable target as a relative one, which any tar extracts safely. */
+export function relativeTarget(path: string, target: string): string {
+  return target.startsWith("/") ? posix.relative(posix.dirname(`/${path}`), `/hosts/${homeOf(path)!.host}${target}`) || "." : target;
+}
+
+/** What to store in the link at `path` of the lab in `folder`. @param target one that `staysOnHost` */
+export function storedTarget(folder: string, path: string, target: string): string {
+  return target.startsWith("/") && !linksAreFiles ? rootOf(folder, homeOf(path)!.host) + target : target;
+}
+
+/** Removes the host's root, also one from an earlier place of the lab. @param earlier that place, if it is known */
+function shownTarget(folder: string, host: string, stored: string, earlier?: string): string {
+  if (linksAreFiles || !stored.startsWith("/")) return stored;
+  const root = rootOf(folder, host);
+  for (const known of [root, ...(earlier === undefined ? [] : [join(earlier, "hosts", host)])]) {
+    const shown = placesBelow(known).shown(stored);
+    if (shown !== stored) return shown;
+  }
+  // earlier releases copied links between hosts with the root of the source
+  const roots = [...stored.matchAll(/\/hosts\/([a-z0-9-]+)(?=\/|$)/g)].filter(([, name]) => existsSync(join(folder, "hosts", name!)));
+  const candidates = roots.map((found) => stored.slice(found.index + found[0].length) || "/");
+  return candidates.find((candidate) => existsSync(root + posix.resolve(candidate))) ?? candidates[0] ?? stored;
+}
+
+/**
+ * Makes the absolute links of a locked lab point into its present place. Each link is replaced in one step.
+ * @param earlier the real path at which the links were made, if it is known
+ */
+export function repairLinks(folder: string, earlier?: string): void {
+  if (linksAreFiles) return;
+  const hosts = namesIn(join(folder, "hosts")).map((host) => `hosts/${host}`);
+  for (const path of [...hosts, ORIGINALS].flatMap((top) => linksBelow(folder, top))) {
+    const host = homeOf(path)?.host;
+    if (host === undefined) continue;
+    const stored = readlinkSync(join(folder, path));
+    const target = shownTarget(folder, host, stored, earlier);
+    if (target === stored || rootOf(folder, host) + target === stored) continue;
+    const fresh = join(folder, ".link.new");
+    rmSync(fresh, { recursive: true, force: true });
+    symlinkSync(storedTarget(folder, path, staysOnHost(path, target) ? target : posix.resolve(target)), fresh);
+    renameSync(fresh, join(folder, path));
+  }
+}
+
+const isDirectory = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+const namesIn = (path: string): string[] => (isDirectory(path) ? readdirSync(path) : []);
+
+function linksBelow(folder: string, path: string): string[] {
+  if (!isDirectory(join(folder, path))) return [];
+  return readdirSync(join(folder, path), { withFileTypes: true }).flatMap((entry) => {
+    if (entry.isSymbolicLink()) return [`${path}/${entry.name}`];
+    return entry.isDirectory() ? linksBelow(folder, `${path}/${entry.name}`) : [];
+  });
+}
