@@ -54,6 +54,8 @@ linux:
   syncDesktopName: true
 mac:
   category: public.app-category.developer-tools
+  # Required by Electron 44 and later.
+  minimumSystemVersion: "13.0"
   # Signed ad hoc, which Apple's processors ask for at the least.
   identity: "-"
   hardenedRuntime: false

@@ -5,9 +5,9 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { ElectronApplication, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
-import { asUser, openDesktopApp, userEnvironment } from "../window/desktop-app.ts";
-import { type Installed, installers } from "./install.ts";
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { asUser, openDesktopApp, openPackedApp, userEnvironment } from "../window/desktop-app.ts";
+import { inspectableCopy, type Installed, installers } from "./install.ts";
 
 interface NetLog {
   readonly events: readonly { readonly params?: { readonly url?: string; readonly host?: string } }[];
@@ -32,7 +32,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
   let app: ElectronApplication | undefined;
 
   beforeAll(() => {
-    for (const folder of ["programs", "path"]) mkdirSync(own(folder));
+    for (const folder of ["programs", "path", "copy"]) mkdirSync(own(folder));
     if (process.platform === "linux")
       for (const name of readdirSync("/usr/bin")) if (!name.startsWith("node")) symlinkSync(`/usr/bin/${name}`, own(`path/${name}`));
     execFileSync("tar", ["-xzf", "-", "--strip-components=2", "released-2b63522/files"], { cwd: home, input: readFileSync("test/released/2b63522.tar.gz") });
@@ -55,7 +55,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
   }
 
   async function start(...args: string[]): Promise<Page> {
-    app = await openDesktopApp(installed.app, ["--members=1", ...args], home);
+    app = await openDesktopApp(await inspectableCopy(installed, own("copy")), ["--members=1", ...args], home);
     app.context().setDefaultTimeout(90_000);
     return app.firstWindow({ timeout: 90_000 });
   }
@@ -93,13 +93,16 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
 
   it("opens its window, which asks nobody outside for anything", async () => {
     // in tests Chromium finds no name, and its log tells of every attempt
-    const page = await start(`--log-net-log=${own("net.json")}`);
+    const shipped = await openPackedApp(installed.app, ["--members=1", `--log-net-log=${own("net.json")}`], home);
+    onTestFinished(() => shipped.close());
+    const { page } = shipped;
+    page.setDefaultTimeout(90_000);
     await page.getByTestId("sentence").getByText("1 of 1 member serves.").waitFor();
     await page.getByTestId("terminal-input-m1").focus();
     await page.keyboard.type("etcdctl put a 1\n");
     // a moment later the line is there twice: drawn, and for screen readers
     await page.getByTestId("terminal").getByText("OK", { exact: true }).first().waitFor();
-    await app!.close();
+    await shipped.close();
     const { events } = JSON.parse(readFileSync(own("net.json"), "utf8")) as NetLog;
     expect(events.flatMap(({ params }) => params?.url ?? params?.host ?? [])).toEqual([]);
   });

@@ -1,7 +1,8 @@
 /** Each kind of installer, installed and removed as docs/install.md tells people to. */
 import { execFileSync } from "node:child_process";
-import { copyFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { copyFileSync, cpSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
+import { basename, join, resolve } from "node:path";
 
 export interface Installed {
   /** what a menu starts */
@@ -10,15 +11,22 @@ export interface Installed {
   readonly command: string;
   /** the folder with `etcdctl`; an AppImage has none */
   readonly commands?: string;
+  /** Copies the app into an empty directory. @returns Electron's binary there */
+  copy(into: string): string;
   remove(): void;
 }
 
 const run = (program: string, ...args: string[]): void => void execFileSync(program, args, { stdio: "pipe" });
 const asRoot = (...words: string[]): void => run(process.getuid?.() === 0 ? "env" : "sudo", ...words);
+function copied(directory: string, into: string, binary: string): string {
+  cpSync(directory, join(into, basename(directory)), { recursive: true, verbatimSymlinks: true });
+  return join(into, basename(directory), binary);
+}
 const onLinux = (folder: string) => ({
   app: join(folder, "quorum-lab-app"),
   command: join(folder, "quorum-lab"),
   commands: join(folder, "resources/commands"),
+  copy: (into: string) => copied(folder, into, "quorum-lab-app"),
 });
 
 /** By the ending of the file. `into` is an empty folder, for those that let their user choose. */
@@ -36,7 +44,11 @@ export const installers: Readonly<Record<string, (file: string, into: string) =>
   ".AppImage": (file, into) => {
     const app = join(into, "quorum-lab");
     copyFileSync(file, app);
-    return { app, command: app, remove: () => rmSync(app) };
+    const copy = (cwd: string): string => {
+      execFileSync(app, ["--appimage-extract"], { cwd, stdio: "ignore" });
+      return join(cwd, "squashfs-root/quorum-lab-app");
+    };
+    return { app, command: app, copy, remove: () => rmSync(app) };
   },
   ".dmg": (file, into) => {
     const [volume, bundle] = [join(into, "volume"), join(into, "Quorum Lab.app")];
@@ -48,6 +60,7 @@ export const installers: Readonly<Record<string, (file: string, into: string) =>
       app: join(bundle, "Contents/MacOS/Quorum Lab"),
       command: join(commands, "quorum-lab"),
       commands,
+      copy: (target) => copied(bundle, target, "Contents/MacOS/Quorum Lab"),
       remove: () => rmSync(bundle, { recursive: true }),
     };
   },
@@ -59,7 +72,25 @@ export const installers: Readonly<Record<string, (file: string, into: string) =>
       app: join(folder, "Quorum Lab.exe"),
       command: join(commands, "quorum-lab"),
       commands,
+      copy: (target) => copied(folder, target, "Quorum Lab.exe"),
       remove: () => run(join(folder, "Uninstall Quorum Lab.exe"), "/S"),
     };
   },
 };
+
+interface Fuses {
+  readonly FuseV1Options: { readonly EnableNodeCliInspectArguments: number };
+  flipFuses(binary: string, config: Readonly<Record<string, unknown>>): Promise<unknown>;
+}
+
+/** For a test that has to reach into the main process: a copy that differs from the installed app only in allowing `--inspect`. */
+export async function inspectableCopy(installed: Installed, into: string): Promise<string> {
+  const binary = installed.copy(into);
+  const fuses = createRequire(resolve("tools/installers/package.json"))("@electron/fuses") as Fuses;
+  await fuses.flipFuses(binary, {
+    version: "1",
+    resetAdHocDarwinSignature: process.platform === "darwin",
+    [fuses.FuseV1Options.EnableNodeCliInspectArguments]: true,
+  });
+  return binary;
+}

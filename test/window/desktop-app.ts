@@ -1,9 +1,10 @@
 /** The app in Electron, driven from outside: from the working copy, or packed as people install it. */
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { chmodSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { chromium, _electron as electron, type ElectronApplication } from "playwright-core";
+import { chromium, _electron as electron, type ElectronApplication, type Page } from "playwright-core";
 import { freePort } from "../peers/harness/ports.ts";
 
 /** Where the electron package keeps its runtime, when it was fetched. */
@@ -45,6 +46,8 @@ export function userEnvironment(home: string): Record<string, string> {
   return { ...(process.env as Record<string, string>), HOME: home, XDG_DATA_HOME: data, LOCALAPPDATA: data, XDG_CONFIG_HOME: join(home, "config") };
 }
 
+const switchesFor = (port: number): string[] => [`--remote-debugging-port=${port}`, "--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND"];
+
 const ATTACH_MS = 10_000;
 
 /**
@@ -67,7 +70,8 @@ async function helpToAttach(port: number, launch: Promise<unknown>): Promise<voi
 }
 
 /**
- * @param program the runtime, or a packed app
+ * With access to the main process.
+ * @param program the runtime, or a copy of a packed app that allows `--inspect`
  * @param home where it keeps what belongs to its user
  */
 export async function openDesktopApp(program: string, args: readonly string[], home: string): Promise<ElectronApplication> {
@@ -77,12 +81,51 @@ export async function openDesktopApp(program: string, args: readonly string[], h
     chmodSync(launcher, 0o755);
   }
   const port = await freePort();
-  const switches = [`--remote-debugging-port=${port}`, "--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND"];
   const launch = electron.launch({
     executablePath: isRoot ? launcher : program,
-    args: [...(program === electronPath ? [resolve(".")] : []), ...switches, ...args],
+    args: [...(program === electronPath ? [resolve(".")] : []), ...switchesFor(port), ...args],
     env: userEnvironment(home),
   });
   await helpToAttach(port, launch);
   return launch;
+}
+
+export interface PackedApp {
+  readonly pid: number;
+  readonly page: Page;
+  /** Closes its windows, as a user does, and waits until it has exited. */
+  close(): Promise<void>;
+}
+
+async function showsPage(port: number): Promise<boolean> {
+  try {
+    const targets = (await (await fetch(`http://127.0.0.1:${port}/json/list`)).json()) as readonly { readonly title: string }[];
+    return targets.some(({ title }) => title.includes("Quorum Lab"));
+  } catch {
+    // it does not listen yet
+    return false;
+  }
+}
+
+/** The packed app as it is shipped. Its fuses refuse `--inspect`, which Playwright's launcher needs, so only its windows can be driven. */
+export async function openPackedApp(program: string, args: readonly string[], home: string): Promise<PackedApp> {
+  const port = await freePort();
+  const [file, ...words] = asUser([program, ...switchesFor(port), ...args]);
+  const child = spawn(file!, words, { env: userEnvironment(home), stdio: "ignore" });
+  const exited = once(child, "exit");
+  const runs = (): boolean => child.exitCode === null && child.signalCode === null;
+  while (!(await showsPage(port))) {
+    if (!runs()) throw new Error(`${program} exited with ${child.exitCode ?? child.signalCode} before it showed a window`);
+    await sleep(200);
+  }
+  const context = (await chromium.connectOverCDP(`http://127.0.0.1:${port}`, { noDefaults: true })).contexts()[0]!;
+  return {
+    pid: child.pid!,
+    page: context.pages()[0]!,
+    async close() {
+      // the connection ends with the last window
+      if (runs()) await Promise.allSettled(context.pages().map((page) => page.close()));
+      await exited;
+    },
+  };
 }

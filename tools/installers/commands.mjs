@@ -1,6 +1,7 @@
 /** Gives the packed app its commands: scripts that run electron/command.ts with the app's own Electron as node. */
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { FUSES } from "./fuses.mjs";
 
 /** Each command, and the word that it puts before its arguments. */
 const COMMANDS = { "quorum-lab": "", etcd: "etcd ", etcdctl: "etcdctl ", etcdutl: "etcdutl " };
@@ -16,7 +17,10 @@ const batchFile = (electron, entry, word) =>
   ["@echo off", "setlocal", "set ELECTRON_RUN_AS_NODE=1", `"%~dp0${electron}" "%~dp0${entry}" ${word}%*`, "exit /b %errorlevel%", ""].join("\r\n");
 
 /** @param {import("electron-builder").AfterPackContext} context */
-export function afterPack({ appOutDir, electronPlatformName: system, packager }) {
+export async function afterPack(context) {
+  const { appOutDir, electronPlatformName: system, packager } = context;
+  // not by `electronFuses` in the configuration: that runs later, when on Linux a script has taken the binary's name
+  await packager.addElectronFuses(context, FUSES);
   const resources = packager.getResourcesDir(appOutDir);
   const product = packager.appInfo.productFilename;
   const electron = join(resources, "..", { linux: "quorum-lab-app", darwin: `MacOS/${product}`, win32: `${product}.exe` }[system]);
