@@ -2,18 +2,20 @@
  * Quorum Lab in Electron: one instance, a desk of labs, and windows for it and for files. Everything that is not Electron's own lies in core/lab and is the
  * same in a browser.
  */
+import { mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { app, BrowserWindow, dialog } from "electron";
 import type { LabHost, LabHosts } from "../core/lab/contract/host.ts";
 import { outliveOwnFaults } from "../core/ground/platform/node/own-faults.ts";
 import { nameSources } from "../core/ground/platform/node/source-stack.ts";
-import { windowSettings } from "../core/programs/quorum-lab/folders.ts";
-import { openDesk } from "../core/programs/quorum-lab/open-desk.ts";
+import { dataFolder, windowSettings } from "../core/programs/quorum-lab/folders.ts";
+import { openDesk, type OpenedDesk, type StartOptions } from "../core/programs/quorum-lab/open-desk.ts";
 import { kindOfFile, openRecordingFile, spawnNodeMember } from "../core/lab/index.ts";
 import type { LabDesk } from "../core/lab/index.ts";
+import { adoptChromiumFiles, chromiumDirectory } from "./chromium-data.ts";
 import { setMenu } from "./menu.ts";
-import { type AppOptions, readOptions } from "./options.ts";
+import { readOptions } from "./options.ts";
 import { declareScheme, servePage } from "./page.ts";
 import { carryContract } from "./window-link.ts";
 import { openWindow } from "./window.ts";
@@ -26,25 +28,25 @@ const dist = app.isPackaged ? process.resourcesPath : dirname(here);
 const CLOSE_MS = 10_000;
 const settings = windowSettings();
 
-let desk: LabDesk | null = null;
+let opened: OpenedDesk | null = null;
 let closing: Promise<void> | null = null;
 
 function closeLab(): Promise<void> {
-  closing ??= Promise.race([desk?.close() ?? Promise.resolve(), new Promise<void>((resolve) => setTimeout(resolve, CLOSE_MS).unref())]);
+  closing ??= Promise.race([opened?.desk.close() ?? Promise.resolve(), new Promise<void>((resolve) => setTimeout(resolve, CLOSE_MS).unref())]);
   return closing;
 }
 
 /** Opened when it is first needed: a recording does without. */
-async function theDesk(options: AppOptions): Promise<LabDesk> {
-  if (desk !== null) return desk;
-  desk = await openDesk(options, app.getVersion(), {
+async function theDesk(options: StartOptions): Promise<LabDesk> {
+  if (opened !== null) return opened.desk;
+  opened = await openDesk(options, app.getVersion(), {
     etcdProgram: join(dist, "bin", "etcd"),
     drillsFolder: join(dist, "drills"),
     spawnMember: spawnNodeMember,
   });
   // members elect while the window opens
-  desk.first.start();
-  return desk;
+  opened.desk.first.start();
+  return opened.desk;
 }
 
 /** A window of what is shown, and those that it asks for. */
@@ -56,7 +58,7 @@ function show(host: LabHost | LabHosts, search = ""): BrowserWindow {
 
 let labWindow: BrowserWindow | undefined;
 
-async function showLab(options: AppOptions): Promise<void> {
+async function showLab(options: StartOptions): Promise<void> {
   if (labWindow === undefined || labWindow.isDestroyed()) labWindow = show(await theDesk(options));
   else {
     if (labWindow.isMinimized()) labWindow.restore();
@@ -76,7 +78,7 @@ async function mayStart(savedLab: string): Promise<boolean> {
   return response === 0;
 }
 
-async function showFile(path: string, options: AppOptions): Promise<void> {
+async function showFile(path: string, options: StartOptions): Promise<void> {
   const kind = await kindOfFile(path);
   if (kind === "recording") show(await openRecordingFile(path));
   else if (kind === "snapshot") {
@@ -106,16 +108,30 @@ interface Launch {
 const handed: string[] = [];
 
 async function answer({ argv, cwd }: Launch): Promise<void> {
-  const options = readOptions(argv, app.isPackaged ? 1 : 2);
-  const files = [...options.files, ...handed.splice(0)];
-  if (files.length === 0) await showLab(options);
+  const given = readOptions(argv, app.isPackaged ? 1 : 2);
+  const absolute = (path: string | undefined): string | undefined => (path === undefined ? undefined : resolve(cwd, path));
+  const options: StartOptions = { ...given, cwd, library: absolute(given.library), drills: absolute(given.drills) };
+  const files = [...given.files, ...handed.splice(0)];
+  const named = await opened?.applyLaterStart(options);
+  if (named !== undefined) show(await theDesk(options), `?lab=${named}`);
+  else if (files.length === 0) await showLab(options);
   for (const file of files) await showFile(resolve(cwd, file), options).catch((error: unknown) => complain(`${basename(file)} could not be opened`, error));
 }
 
 const first: Launch = { argv: process.argv, cwd: process.cwd() };
 
+// before the lock is requested: it is a file in this directory
+const defaultUserData = app.getPath("userData");
+const userData = chromiumDirectory(defaultUserData, dataFolder());
+if (userData !== defaultUserData) {
+  mkdirSync(userData, { recursive: true, mode: 0o700 });
+  app.setPath("userData", userData);
+  app.setPath("sessionData", userData);
+}
+
 // the launch goes along as it is: in the arguments that Electron passes on, options are parted from their values
 if (app.requestSingleInstanceLock(first)) {
+  if (userData !== defaultUserData) for (const problem of adoptChromiumFiles(defaultUserData, userData)) process.stderr.write(`quorum-lab: ${problem}\n`);
   app.enableSandbox();
   declareScheme();
   // Chromium would fetch a dictionary from Google, also for windows that check no spelling
@@ -145,14 +161,15 @@ if (app.requestSingleInstanceLock(first)) {
   });
   app.on("window-all-closed", () => app.quit());
   app.on("before-quit", (event) => {
-    if (desk === null) return;
+    if (opened === null) return;
     event.preventDefault();
     void closeLab().finally(() => {
-      desk = null;
+      opened = null;
       app.quit();
     });
   });
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => app.quit());
 } else {
+  process.stderr.write("quorum-lab: the app is already running, and has been given this command line\n");
   app.quit();
 }

@@ -23,7 +23,7 @@ export interface AppOptions {
 const MEMBERS_USUAL = 3;
 const TOOLS = new Set(["etcd", "etcdctl", "etcdutl"]);
 const WINDOW_VERBS = new Set(["start", "open"]);
-const TERMINAL_VERBS = new Set(["sh", "lab", "drill"]);
+const TERMINAL_VERBS = new Set(["sh", "lab", "drill", "exam"]);
 const TERMINAL_OPTION = /^(?:-h|-c|--help|--version|--browser|--no-open|--port(?:=.*)?)$/;
 
 /** Some desktops name a file by its URL. */

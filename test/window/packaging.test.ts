@@ -6,6 +6,7 @@ import { programFor, readOptions } from "../../electron/options.ts";
 
 interface BuilderConfig {
   readonly files: readonly string[];
+  readonly mac: { readonly minimumSystemVersion: string };
 }
 
 describe("what is packed", () => {
@@ -13,6 +14,13 @@ describe("what is packed", () => {
 
   test("nothing of node_modules, and so none of just-bash's optional runtimes, is packed", () => {
     expect(config.files).toContain("!node_modules/**");
+  });
+
+  test("the docs name the version of Electron that is shipped, and the oldest macOS that it runs on", () => {
+    const { devDependencies } = JSON.parse(readFileSync("tools/installers/package.json", "utf8")) as { devDependencies: { electron: string } };
+    const page = readFileSync("docs/install.md", "utf8");
+    expect(page).toContain(`Electron ${devDependencies.electron}`);
+    expect(page).toContain(`macOS ${Number.parseInt(config.mac.minimumSystemVersion, 10)} or later`);
   });
 
   test("the entry that Electron starts is the one that the build makes", () => {
@@ -49,15 +57,18 @@ describe("the app's options", () => {
 });
 
 describe("a command line of the installed app", () => {
-  const meant = (line: string) => programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab"].includes(path));
+  const meant = (line: string) => programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab", "exam"].includes(path));
 
   test.each(["", "start", "--lab sh", "a.db", "open gone.qrec", "--disable-gpu"])("'%s' opens the window", (line) => {
     expect(meant(line)).toBeUndefined();
   });
 
-  test.each(["sh -c ls", "--members 1 sh a.db", "lab list", "--help", "--browser", "--port=80", "misspelt"])("'%s' stays in the terminal", (line) => {
-    expect(meant(line)).toEqual({ name: "quorum-lab", args: line.split(" ") });
-  });
+  test.each(["sh -c ls", "--members 1 sh a.db", "lab list", "exam --tasks 2", "--help", "--browser", "--port=80", "misspelt"])(
+    "'%s' stays in the terminal",
+    (line) => {
+      expect(meant(line)).toEqual({ name: "quorum-lab", args: line.split(" ") });
+    },
+  );
 
   test("may name one of etcd's programs, also behind what an AppImage adds", () => {
     expect(meant("--no-sandbox etcdctl get a")).toEqual({ name: "etcdctl", args: ["get", "a"] });

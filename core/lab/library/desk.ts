@@ -86,6 +86,19 @@ export class LabDesk implements LabHosts {
     return id;
   }
 
+  /** Starts the lab in a directory unless it runs already. A directory without a lab gets a new one. @throws CommandError, LabFolderError */
+  async openDirectory(directory: string): Promise<{ readonly id: string; readonly lab: Lab }> {
+    const id = [...this.running].find(([, lab]) => lab.folder === directory)?.[0] ?? this.options.catalogue.idOf(directory);
+    const create = async (): Promise<Lab> => {
+      this.checkCapacity();
+      const lab = await this.options.open(directory, id);
+      this.running.set(id, lab);
+      lab.start();
+      return lab;
+    };
+    return { id, lab: await this.inTurn(id, async () => this.running.get(id) ?? create()) };
+  }
+
   /** Copies a snapshot into the lab that is kept for them, where a restore costs nobody's work. @returns that lab's id @throws CommandError */
   async takeSnapshot(path: string): Promise<string> {
     const id = this.options.catalogue.findOrCreate(SNAPSHOTS_LAB, { ...PLAIN_SHAPE, voters: 1 });
@@ -261,9 +274,14 @@ export class LabDesk implements LabHosts {
   private async start(id: string): Promise<Lab> {
     const known = this.running.get(id);
     if (known !== undefined) return known;
+    this.checkCapacity();
+    return this.begin(id);
+  }
+
+  /** @throws CommandError when no further lab can start */
+  private checkCapacity(): void {
     if (this.closed) throw new CommandError("failed", "the program ends");
     if (this.running.size >= RUNNING_MAX) throw new CommandError("failed", `${RUNNING_MAX} labs run already: stop one first`);
-    return this.begin(id);
   }
 
   private async begin(id: string): Promise<Lab> {

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { WindowSettings } from "../../lab/carrier/window-settings.ts";
 
 /** The user's data directory of this program, as the system has it. */
-function dataFolder(): string {
+export function dataFolder(): string {
   const { env, platform } = process;
   const base =
     platform === "darwin"

@@ -9,7 +9,7 @@ import { openDesk } from "./open-desk.ts";
 
 /** @returns 0, or 1 where the program met a fault of its own on the way */
 export async function serveApp(args: ServeArguments, version: string, signal: AbortSignal): Promise<number> {
-  const desk = await openDesk(args, version, { etcdProgram: etcdProgram(), drillsFolder: drillsFolder(), spawnMember: spawnNodeMember });
+  const { desk } = await openDesk(args, version, { etcdProgram: etcdProgram(), drillsFolder: drillsFolder(), spawnMember: spawnNodeMember });
   const lab = desk.first;
   let code = 0;
   outliveOwnFaults((stack) => {
