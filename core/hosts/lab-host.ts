@@ -193,9 +193,9 @@ export class LabHostMachine implements ShellHost {
     }
   }
 
-  /** Its API server has made what every cluster has, such as the namespace default. It listens before that. */
+  /** Its API server has made what every cluster has, such as the namespace default. It listens before that. A Secret that it cannot decrypt does not count. */
   async isApiserverReady(timeoutMs: number): Promise<boolean> {
-    const target = { way: "http", scheme: "HTTPS", host: this.address, port: this.options.own.apiserverPort, path: "/readyz" } as const;
+    const target = { way: "http", scheme: "HTTPS", host: this.address, port: this.options.own.apiserverPort, path: "/readyz?exclude=informer-sync" } as const;
     return (await probeFrom(this.addressBook)(target, timeoutMs)).ok;
   }
 

@@ -27,7 +27,13 @@ export class Servers {
   }
 
   /** @returns both as PEM */
-  issue(name: string, organizations: readonly string[], hosts: readonly string[], usage: "server" | "client"): { readonly cert: string; readonly key: string } {
+  issue(
+    name: string,
+    organizations: readonly string[],
+    hosts: readonly string[],
+    usage: "server" | "client",
+    from = this.now,
+  ): { readonly cert: string; readonly key: string } {
     const key = newPrivateKey();
     return {
       cert: this.authority.issue({
@@ -36,7 +42,7 @@ export class Servers {
         publicKey: key.publicKey,
         hosts: [...hosts],
         usages: [usage],
-        ...validity(this.now, 10),
+        ...validity(from, 10),
       }),
       key: key.pem,
     };

@@ -8,6 +8,9 @@ import type { HostFiles } from "../shell/world.ts";
 
 /** Flags of kube-apiserver whose value is a path. */
 const PATH_FLAGS: ReadonlySet<string> = new Set([
+  ...["admission-control-config-file", "audit-webhook-config-file", "authentication-config", "authentication-token-webhook-config-file"],
+  ...["authorization-config", "authorization-policy-file", "authorization-webhook-config-file", "egress-selector-config-file"],
+  ...["oidc-ca-file", "peer-ca-file", "tls-sni-cert-key", "tracing-config-file"],
   "audit-log-path",
   "audit-policy-file",
   "cert-dir",
@@ -81,6 +84,8 @@ export function realApiserverArgs(args: readonly string[], tree: HostFiles, cwd:
     if (value === undefined) real.push(word);
     else if (servers) real.push(`--${name}=${dialled(value, book)}`);
     else if (name === "bind-address") real.push(`--${name}=${bound(value, book, isOurs)}`);
+    // certificate,key:names
+    else if (name === "tls-sni-cert-key") real.push(`--${name}=${value.replace(/^[^:]+/, (files) => files.replace(/[^,]+/g, (file) => tree.real(file, cwd)))}`);
     else real.push(`--${name}=${value === "" ? "" : tree.real(value, cwd)}`);
   }
   // a question for its version or its flags needs none of these

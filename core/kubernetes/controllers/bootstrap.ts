@@ -3,6 +3,7 @@ import { type JsonMap, listAt, sameJson } from "../server/kube-object.ts";
 import { SYSTEM_CLASSES } from "../server/admission/pod-priority.ts";
 import { CLUSTER_BINDINGS, CLUSTER_ROLES, ROLES } from "./bootstrap-policy.ts";
 import type { Cluster } from "./cluster.ts";
+import { registerLocalApiServices } from "./local-api-services.ts";
 
 export interface ApiAddress {
   readonly port: number;
@@ -34,6 +35,13 @@ export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void
         { apiVersion: "scheduling.k8s.io/v1", kind: "PriorityClass", metadata: { name }, ...facts },
         NAME,
       );
+  await ensureKubernetesService(cluster, own);
+  await registerLocalApiServices(cluster);
+  await tellAuthentication(cluster, own.authentication);
+}
+
+/** @throws ApiError */
+export async function ensureKubernetesService(cluster: Cluster, own: ApiAddress): Promise<void> {
   if ((await cluster.read("", "services", "default", "kubernetes", NAME)) === undefined) {
     const ports = [{ name: "https", port: 443, protocol: "TCP", targetPort: own.port }];
     await cluster.create(
@@ -48,7 +56,6 @@ export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void
       NAME,
     );
   }
-  await tellAuthentication(cluster, own.authentication);
 }
 
 /** A role that is there gets the rules that it lacks, unless its annotation forbids that: an earlier release may have made it. */

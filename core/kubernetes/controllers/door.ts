@@ -20,6 +20,8 @@ export interface DoorSink {
 export interface Door {
   /** One for each place in the store. */
   stored(): Promise<readonly Kind[]>;
+  /** Group versions, such as "metrics.k8s.io/v1beta1", whose APIService is unavailable: `stored` lacks their resources. */
+  undiscovered(): Promise<readonly string[]>;
   byKind(apiVersion: string, kind: string): Promise<Kind | undefined>;
   get(group: string, plural: string, namespace: string, name: string, as: string): Promise<KubeObject>;
   list(group: string, plural: string, namespace: string, fields?: Fields): Promise<readonly KubeObject[]>;

@@ -4,7 +4,7 @@
  */
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { Api } from "../server/api.ts";
-import { type ApiAddress, bootstrap } from "./bootstrap.ts";
+import { type ApiAddress, bootstrap, ensureKubernetesService } from "./bootstrap.ts";
 import { Cluster, MIRRORED } from "./cluster.ts";
 import { InnerDoor } from "./inner-door.ts";
 import { Leader } from "./leader.ts";
@@ -35,36 +35,45 @@ export interface ControllersOptions extends ApiAddress {
   readonly log: (text: string) => void;
 }
 
+/** How often the service "kubernetes" is checked, as in Kubernetes. */
+const SERVICE_MS = 10_000;
+
 export class Controllers {
+  /** for the API server's own objects: it has no mirrors, so an object that cannot be listed does not hold it up */
+  private readonly own: Cluster;
   private readonly cluster: Cluster;
   private readonly leaders: Leader[] = [];
 
   constructor(private readonly options: ControllersOptions) {
-    const { api, clock, draw, log, work } = options;
-    this.cluster = new Cluster({ door: new InnerDoor(api), mirrored: work ? MIRRORED : {}, clock, draw, log: (text) => log(`controllers: ${text}`) });
+    const { api, clock, draw, log } = options;
+    const shared = { door: new InnerDoor(api), clock, draw, log: (text: string) => log(`controllers: ${text}`) };
+    this.own = new Cluster({ ...shared, mirrored: {} });
+    this.cluster = new Cluster({ ...shared, mirrored: MIRRORED });
   }
 
   start(): void {
-    const { cluster, options } = this;
+    const { own, options } = this;
     let ready = false;
-    cluster.start();
-    cluster.repeat(async () => {
-      if (ready) return IDLE_MS;
-      await bootstrap(cluster, options);
-      ready = true;
-      options.onBootstrapped();
-      if (options.work) this.work();
-      return IDLE_MS;
+    own.repeat(async () => {
+      if (ready) await ensureKubernetesService(own, options);
+      else {
+        await bootstrap(own, options);
+        ready = true;
+        options.onBootstrapped();
+        if (options.work) this.work();
+      }
+      return SERVICE_MS;
     });
   }
 
   async close(): Promise<void> {
-    await this.cluster.close();
+    await Promise.all([this.own.close(), this.cluster.close()]);
     await Promise.all(this.leaders.map((one) => one.close()));
   }
 
   private work(): void {
     const { cluster, options } = this;
+    cluster.start();
     const machine = { name: options.node, address: options.address };
     const [node, pods, scheduler] = [new PretendedNode(cluster, machine), new PretendedPods(cluster, machine), new Scheduler(cluster)];
     const [manages, schedules] = [this.elect("kube-controller-manager"), this.elect("kube-scheduler")];

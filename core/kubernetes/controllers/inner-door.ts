@@ -6,7 +6,7 @@ import type { DeleteOptions } from "../server/delete-options.ts";
 import { type JsonMap, textAt } from "../server/kube-object.ts";
 import { EVERYTHING, type ListOptions } from "../server/list-options.ts";
 import type { Modify } from "../server/resource-store.ts";
-import type { ServedType } from "../server/served-type.ts";
+import { groupVersion, type ServedType } from "../server/served-type.ts";
 import { controllerAct } from "../server/trace-act.ts";
 import type { WriteContext } from "../server/writes.ts";
 import type { Door, DoorSink, Fields, Kind } from "./door.ts";
@@ -20,6 +20,10 @@ export class InnerDoor implements Door {
 
   stored(): Promise<readonly Kind[]> {
     return Promise.resolve(this.api.stored.map(kindOf));
+  }
+
+  undiscovered(): Promise<readonly string[]> {
+    return Promise.resolve(this.api.apiServices.unavailable.map(groupVersion));
   }
 
   byKind(apiVersion: string, kind: string): Promise<Kind | undefined> {

@@ -1,11 +1,6 @@
-/**
- * Namespaces that are going take everything in them with them (kubernetes pkg/controller/namespace); those that stay have a service account "default"
- * and the root certificate.
- */
-import { at, listAt, type JsonMap, sameJson } from "../server/kube-object.ts";
+/** Every namespace has a service account "default" and the root certificate. */
+import { sameJson } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-
-const NAME = "namespace-controller";
 
 const ROOT_CA = "kube-root-ca.crt";
 const ROOT_CA_ANNOTATIONS = {
@@ -30,21 +25,6 @@ export async function furnishNamespaces(cluster: Cluster, rootCa: string): Promi
   }
 }
 
-/** @returns whether something is still on its way out */
-export async function emptyNamespaces(cluster: Cluster): Promise<boolean> {
-  let busy = false;
-  for (const namespace of cluster.all("namespaces")) {
-    if (namespace.metadata.deletionTimestamp === undefined || listAt(namespace, "spec.finalizers").length === 0) continue;
-    if ((await empty(cluster, namespace.metadata.name!)) > 0) busy = true;
-    else
-      await cluster.change("", "namespaces", namespace, "finalize", NAME, (found) => ({
-        ...found,
-        spec: { ...(at(found, "spec") as JsonMap | undefined), finalizers: [] },
-      }));
-  }
-  return busy;
-}
-
 async function publishRootCa(cluster: Cluster, namespace: string, rootCa: string): Promise<void> {
   const data = { "ca.crt": rootCa };
   const found = cluster.get("configmaps", namespace, ROOT_CA);
@@ -56,18 +36,4 @@ async function publishRootCa(cluster: Cluster, namespace: string, rootCa: string
       "root-ca-cert-publisher",
     );
   else if (!sameJson(found["data"], data)) await cluster.change("", "configmaps", found, "", "root-ca-cert-publisher", (current) => ({ ...current, data }));
-}
-
-/** Deletes all objects of a namespace. @returns how many were found */
-async function empty(cluster: Cluster, namespace: string): Promise<number> {
-  let found = 0;
-  for (const type of await cluster.door.stored()) {
-    if (!type.namespaced) continue;
-    const items = await cluster.door.list(type.group, type.plural, namespace);
-    found += items.length;
-    for (const object of items)
-      if (object.metadata.deletionTimestamp === undefined || type.plural === "pods")
-        await cluster.remove(type.group, type.plural, object, "namespace-controller", type.plural === "pods" ? { grace: 1 } : {});
-  }
-  return found;
 }

@@ -47,7 +47,7 @@ export class OuterDoor implements Door {
     ).map((type) => ({ ...type, scales: type.subresources.some(({ name }) => name === "scale") }));
     for (const [group = "", version = ""] of groups.map((one) => one.split("/"))) {
       if (known.has(group)) continue;
-      const resources = listAt(await this.client.find("GET", `/apis/${group}/${version}`), "resources");
+      const resources = (await this.resourcesOf(`${group}/${version}`)) ?? [];
       for (const one of resources.filter((resource) => listAt(resource, "verbs").includes("list"))) {
         const plural = textAt(one, "name");
         const scales = resources.some((other) => textAt(other, "name") === `${plural}/scale`);
@@ -55,6 +55,14 @@ export class OuterDoor implements Door {
       }
     }
     return (this.kinds = kinds);
+  }
+
+  async undiscovered(): Promise<readonly string[]> {
+    const versions = listAt(await this.client.call("GET", "/apis"), "groups")
+      .filter((group) => !RESOURCES.some((type) => type.group === textAt(group, "name")))
+      .flatMap((group) => listAt(group, "versions").map((one) => textAt(one, "groupVersion")));
+    const found = await Promise.all(versions.map((one) => this.resourcesOf(one)));
+    return versions.filter((_, index) => found[index] === undefined);
   }
 
   async byKind(apiVersion: string, kind: string): Promise<Kind | undefined> {
@@ -126,6 +134,16 @@ export class OuterDoor implements Door {
     const preconditions = { ...(uid !== "" && { uid }), ...(resourceVersion !== "" && { resourceVersion }) };
     const body = { apiVersion: "v1", kind: "DeleteOptions", gracePeriodSeconds: grace, propagationPolicy: propagation || undefined, preconditions };
     return this.call(as, "DELETE", this.path(group, plural, object.metadata.namespace ?? "", object.metadata.name!), { body });
+  }
+
+  /** @returns undefined where its APIService is unavailable */
+  private async resourcesOf(groupVersion: string): Promise<readonly unknown[] | undefined> {
+    try {
+      return listAt(await this.client.find("GET", `/apis/${groupVersion}`), "resources");
+    } catch (error) {
+      if (error instanceof ApiError && error.code === 503) return undefined;
+      throw error;
+    }
   }
 
   /** The items of a list do not say what they are. */

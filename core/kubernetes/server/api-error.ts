@@ -147,6 +147,10 @@ export function tooLargeResourceVersion(asked: number, current: number): ApiErro
   });
 }
 
+export function writeTimeout(options?: ErrorOptions): ApiError {
+  return new ApiError(504, "Timeout", "Timeout: request did not complete within requested timeout - context deadline exceeded", {}, options);
+}
+
 /** What has no name in Kubernetes: the text of what went wrong, code 500. */
 export function internal(message: string, options?: ErrorOptions): ApiError {
   return new ApiError(500, "", message, undefined, options);

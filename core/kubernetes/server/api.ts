@@ -16,6 +16,8 @@ import { Reads, type WatchSink } from "./reads.ts";
 import { EVERYTHING } from "./list-options.ts";
 import { ResourceStore } from "./resource-store.ts";
 import { BUILT_IN, customTypes, isEvent, type ServedType } from "./served-type.ts";
+import { ApiServices } from "./api-services.ts";
+import { StorageMeters } from "./storage-meters.ts";
 import { WatchCache } from "./watch-cache.ts";
 import { Trace } from "./trace.ts";
 import { controllerAct } from "./trace-act.ts";
@@ -39,7 +41,7 @@ export interface ApiOptions {
   /** from 0 up to 1 */
   readonly draw: () => number;
   readonly newUid: () => string;
-  readonly log: (text: string) => void;
+  readonly log: (text: string, severity?: "E") => void;
   /** absent: nobody can look */
   readonly trace?: Trace;
   /** admission plugins that are on; absent: the usual ones */
@@ -63,6 +65,8 @@ export class Api {
   /** counts changes of what is served */
   revision = 1;
   readonly trace: Trace;
+  readonly meters: StorageMeters;
+  readonly apiServices: ApiServices;
   private readonly resources = new Map<string, Resource>();
   private readonly caches = new Map<string, WatchCache>();
   private readonly crds = new Map<string, KubeObject>();
@@ -74,6 +78,8 @@ export class Api {
   constructor(private readonly options: ApiOptions) {
     const { clock, draw, kinds, newUid } = options;
     this.trace = options.trace ?? new Trace(clock);
+    this.meters = new StorageMeters(clock);
+    this.apiServices = new ApiServices(this, clock);
     // most caches are empty and idle
     this.trace.caches = () => this.cacheFacts().filter(({ objects, streams, failure }) => objects > 0 || streams > 0 || failure !== "");
     const newSuffix = (): string => Array.from({ length: 5 }, () => ALPHABET[Math.floor(draw() * ALPHABET.length)]).join("");
@@ -85,6 +91,7 @@ export class Api {
       list: (group, plural, namespace) => this.trace.outside(() => this.named(group, plural)!.reads.stored(namespace)),
       cached: async (group, plural) =>
         (await this.trace.outside(() => this.named(group, plural)!.reads.list("", { ...EVERYTHING, resourceVersion: "0" }))).items,
+      cachedNamespace: (name) => this.trace.outside(() => this.named("", "namespaces")!.reads.get("", name, "0")).catch(orUndefined),
       changeQuota: async ({ metadata }, dryRun, make) => {
         const context = { manager: "kube-apiserver", dryRun, fieldValidation: "Ignore", warn: () => undefined } as const;
         await this.named("", "resourcequotas")!.writes.change(metadata.namespace!, metadata.name!, "status", context, make);
@@ -157,15 +164,17 @@ export class Api {
     return [...this.caches.values()].map((cache) => cache.fact());
   }
 
-  /** Fills every watch cache and follows CustomResourceDefinitions from now on. */
+  /** Fills every watch cache and follows CustomResourceDefinitions and APIServices from now on. */
   start(): void {
     for (const cache of this.caches.values()) cache.start();
     void this.followDefinitions();
+    this.apiServices.start();
   }
 
   close(): void {
     this.closed = true;
     this.endWatch?.();
+    this.apiServices.close();
     for (const cache of this.caches.values()) cache.close();
   }
 
@@ -179,9 +188,10 @@ export class Api {
       kinds: options.kinds,
       transformer: options.transformerFor(type),
       ttl: brief ? options.eventTtl : 0,
+      meters: this.meters,
     });
     const id = `${type.group}/${type.version}/${type.plural}`;
-    const cache = options.watchCache && !brief ? new WatchCache(store, options.clock, options.log) : undefined;
+    const cache = options.watchCache && !brief ? new WatchCache(store, options.clock, (text) => options.log(text, "E")) : undefined;
     if (cache !== undefined) this.caches.set(id, cache);
     this.resources.set(id, { type, reads: new Reads(store, cache, () => this.trace.current?.readCache()), writes: new Writes(store, this.around) });
     return cache;

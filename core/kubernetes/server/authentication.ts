@@ -2,10 +2,13 @@
  * Who sent a request (apiserver pkg/authentication, in kube-apiserver's order): a front proxy that names him in headers, a client
  * certificate, a bearer token of the token file, of a service account or of a joining node; otherwise nobody in particular.
  */
+import type { X509Certificate } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import type { TLSSocket } from "node:tls";
 import { PURPOSE, chainProblem, type PeerChain, peerChain } from "../../ground/tls/chain-problem.ts";
-import { internalError, unauthorized } from "./api-error.ts";
+import { aggregate } from "./admission/write.ts";
+import { type ApiError, internalError, unauthorized } from "./api-error.ts";
+import { certificateFailure, tokenFailures } from "./authentication-failure.ts";
 import { ANONYMOUS, type Authorize, certificateUser, type User } from "./identity.ts";
 import { textAt } from "./kube-object.ts";
 import type { Find, Judgement, ServiceAccountTokens } from "./service-account-tokens.ts";
@@ -34,14 +37,19 @@ export interface AuthenticationOptions {
   readonly bootstrap: Find | undefined;
   readonly anonymous: boolean;
   readonly now: () => number;
+  /** told why credentials were refused, which the client is not */
+  readonly onRefusal?: (reason: string) => void;
+  /** told of each request's client certificate how long it remains valid, s */
+  readonly onCertificate?: (seconds: number) => void;
 }
 
 const BOOTSTRAP = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 
 interface Presented {
   readonly subject: Parameters<typeof certificateUser>[0];
-  /** SHA-256, in node's form */
-  readonly fingerprint: string;
+  readonly leaf: X509Certificate;
+  /** why it is not trusted, in Go's words; "": it is */
+  readonly problem: string;
   /** of the authority at the end of its chain; "" where it was not verified */
   readonly authority: string;
 }
@@ -57,12 +65,12 @@ export class Authentication {
     const { options } = this;
     const certificate = this.certificate(request.socket as TLSSocket);
     if (certificate !== undefined && options.frontProxy?.authorities.has(certificate.authority) === true) {
-      const user = proxied(request.headers, certificate, options.frontProxy);
+      const user = proxied(request.headers, certificate, options.frontProxy, (reason) => this.refusal([reason]));
       by("front proxy");
       if (user !== undefined) return user;
     }
     if (certificate !== undefined && options.authorities.has(certificate.authority)) {
-      const user = certificateUser(certificate.subject, certificate.fingerprint);
+      const user = certificateUser(certificate.subject, certificate.leaf.fingerprint256);
       by("client certificate");
       if (user !== undefined) return user;
     }
@@ -70,10 +78,10 @@ export class Authentication {
     if (token !== undefined) {
       const judged = await this.judge(token.trim());
       by(BOOTSTRAP.test(token.trim()) ? "bootstrap token" : options.tokens.has(token.trim()) ? "token file" : "service account token");
-      if (judged === undefined || "failure" in judged) throw unauthorized();
+      if (judged === undefined || "failure" in judged) throw this.refusal([...this.certificateFailures(certificate), ...tokenFailures(judged?.failure)]);
       return judged.user;
     }
-    if (certificate !== undefined && certificate.authority === "" && options.authorities.size > 0) throw unauthorized();
+    if (certificate !== undefined && certificate.authority === "" && options.authorities.size > 0) throw this.refusal(this.certificateFailures(certificate));
     if (!options.anonymous) throw unauthorized();
     by("no credentials");
     return ANONYMOUS;
@@ -105,6 +113,19 @@ export class Authentication {
     return { user: { name: `system:bootstrap:${id}`, groups: ["system:bootstrappers", ...groups, "system:authenticated"] }, audiences: own };
   }
 
+  private refusal(reasons: readonly string[]): ApiError {
+    this.options.onRefusal?.(aggregate(reasons));
+    return unauthorized();
+  }
+
+  /** The front proxy's authenticator reports first, then that of --client-ca-file. */
+  private certificateFailures(certificate: Presented | undefined): string[] {
+    if (certificate === undefined || certificate.problem === "") return [];
+    const { frontProxy, authorities } = this.options;
+    const { leaf, problem } = certificate;
+    return [...(frontProxy === undefined ? [] : [problem]), ...(authorities.size === 0 ? [] : [certificateFailure(leaf, problem)])];
+  }
+
   private certificate(socket: TLSSocket): Presented | undefined {
     if (socket.encrypted !== true) return undefined;
     const known = this.presented.get(socket) ?? {
@@ -116,7 +137,8 @@ export class Authentication {
     if (chain.path[0] === undefined) return undefined;
     // for each request, as in Kubernetes: a certificate may expire while its connection is open
     const problem = chainProblem(chain, this.options.now());
-    return { subject, fingerprint: chain.path[0].fingerprint256, authority: problem === undefined ? chain.path.at(-1)!.fingerprint256 : "" };
+    this.options.onCertificate?.((Date.parse(chain.path[0].validTo) - this.options.now()) / 1000);
+    return { subject, leaf: chain.path[0], problem: problem?.text ?? "", authority: problem === undefined ? chain.path.at(-1)!.fingerprint256 : "" };
   }
 }
 
@@ -131,11 +153,11 @@ function headerValues(headers: IncomingHttpHeaders, name: string): string[] {
 }
 
 /** undefined: the headers name nobody. @throws ApiError 401 where its certificate has another name */
-function proxied(headers: IncomingHttpHeaders, { subject }: Presented, proxy: FrontProxy): User | undefined {
+function proxied(headers: IncomingHttpHeaders, { subject }: Presented, proxy: FrontProxy, refusal: (reason: string) => ApiError): User | undefined {
   const name = proxy.userHeaders.flatMap((header) => headerValues(headers, header))[0];
   if (name === undefined) return undefined;
   const own = [subject.CN ?? []].flat()[0] ?? "";
-  if (proxy.names.length > 0 && !proxy.names.includes(own)) throw unauthorized();
+  if (proxy.names.length > 0 && !proxy.names.includes(own)) throw refusal(`x509: subject with cn=${own} is not in the allowed list`);
   const extra: Record<string, string[]> = {};
   for (const prefix of proxy.extraPrefixes.map((one) => one.toLowerCase())) {
     for (const header of Object.keys(headers))

@@ -18,8 +18,10 @@ export const VERSION = {
   platform: `${process.platform === "win32" ? "windows" : process.platform}/${process.arch === "x64" ? "amd64" : process.arch}`,
 };
 
-function groups(types: readonly ServedType[]): Map<string, ServedType[]> {
-  const found = new Map<string, ServedType[]>();
+export type GroupVersion = Pick<ServedType, "group" | "version">;
+
+function groups(types: readonly GroupVersion[]): Map<string, GroupVersion[]> {
+  const found = new Map<string, GroupVersion[]>();
   for (const type of types) {
     const list = found.get(type.group) ?? [];
     list.push(type);
@@ -28,9 +30,9 @@ function groups(types: readonly ServedType[]): Map<string, ServedType[]> {
   return found;
 }
 
-const versionsOf = (types: readonly ServedType[]): string[] => [...new Set(types.map(({ version }) => version))];
+const versionsOf = (types: readonly GroupVersion[]): string[] => [...new Set(types.map(({ version }) => version))];
 
-function apiGroup(name: string, types: readonly ServedType[]): JsonMap {
+function apiGroup(name: string, types: readonly GroupVersion[]): JsonMap {
   const versions = versionsOf(types).map((version) => ({ groupVersion: groupVersion({ group: name, version }), version }));
   return { name, versions, preferredVersion: versions[0] };
 }
@@ -39,12 +41,12 @@ export function coreVersions(address: string): JsonMap {
   return { kind: "APIVersions", versions: ["v1"], serverAddressByClientCIDRs: [{ clientCIDR: "0.0.0.0/0", serverAddress: address }] };
 }
 
-export function groupList(types: readonly ServedType[]): JsonMap {
+export function groupList(types: readonly GroupVersion[]): JsonMap {
   return { kind: "APIGroupList", apiVersion: "v1", groups: [...groups(types)].filter(([name]) => name !== "").map(([name, of]) => apiGroup(name, of)) };
 }
 
 /** undefined where there is no such group */
-export function groupOf(types: readonly ServedType[], name: string): JsonMap | undefined {
+export function groupOf(types: readonly GroupVersion[], name: string): JsonMap | undefined {
   const of = groups(types).get(name);
   return of === undefined ? undefined : { kind: "APIGroup", apiVersion: "v1", ...apiGroup(name, of) };
 }
@@ -75,17 +77,16 @@ export function resourceList(types: readonly ServedType[], group: string, versio
   return { kind: "APIResourceList", apiVersion: "v1", groupVersion: groupVersion({ group, version }), resources };
 }
 
-/** @param core the answer of /api rather than that of /apis */
-export function aggregated(types: readonly ServedType[], core: boolean, apiVersion: string): JsonMap {
-  const items = [...groups(types)]
+/** @param core the answer of /api rather than that of /apis @param unavailable versions whose APIService is not available */
+export function aggregated(types: readonly ServedType[], core: boolean, apiVersion: string, unavailable: readonly GroupVersion[]): JsonMap {
+  const items = [...groups([...types, ...unavailable])]
     .filter(([name]) => (name === "") === core)
     .map(([name, of]) => ({
       metadata: { ...(name === "" ? {} : { name }), creationTimestamp: null },
-      versions: versionsOf(of).map((version) => ({
-        version,
-        freshness: "Current",
-        resources: of.filter((type) => type.version === version).map(aggregatedResource),
-      })),
+      versions: versionsOf(of).map((version) => {
+        const resources = types.filter((type) => type.group === name && type.version === version).map(aggregatedResource);
+        return resources.length === 0 ? { version, freshness: "Stale" } : { version, freshness: "Current", resources };
+      }),
     }));
   return { kind: "APIGroupDiscoveryList", apiVersion, metadata: {}, items };
 }

@@ -18,9 +18,18 @@ import {
 import { Event_EventType, type KeyValue as EtcdKeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../ground/proto/prefix-end.ts";
 import type { EventLeases } from "./event-leases.ts";
-import { type KeyEvent, type KeyValue, type KeyValueStore, type KeyWatchListener, type Page, StoreError, type Written } from "./key-value-store.ts";
+import {
+  type KeyEvent,
+  type KeyValue,
+  type KeyValueStore,
+  type KeyWatchListener,
+  type Page,
+  StoreError,
+  StoreTimeout,
+  type Written,
+} from "./key-value-store.ts";
 
-/** How long a request may take: the API server's own limit for requests that are not watches, ms. */
+/** How long a request may take: the API server's own limit for writes, ms. */
 const CALL_MS = 34_000;
 const REQUIRE_LEADER = { hasleader: "true" };
 const COMPACTED = new EtcdError("Compacted").message;
@@ -128,7 +137,8 @@ function storeError(error: unknown): StoreError {
   const { message } = error;
   if (message === COMPACTED) return new StoreError("compacted", message, { cause: error });
   if (message === FUTURE) return new StoreError("future", message, { cause: error });
-  return new StoreError(error.code === Code.Unavailable || error.code === Code.DeadlineExceeded ? "unavailable" : "other", message, { cause: error });
+  if (error.code === Code.DeadlineExceeded) return new StoreTimeout(message, { cause: error });
+  return new StoreError(error.code === Code.Unavailable ? "unavailable" : "other", message, { cause: error });
 }
 
 /**

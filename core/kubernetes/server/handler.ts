@@ -9,7 +9,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { ApiError, forbidden, internal, methodNotAllowed, noSuchResource, type Status } from "./api-error.ts";
 import type { Api, Resource } from "./api.ts";
 import { IMMORTAL } from "./admission/index.ts";
-import { Answers } from "./answers.ts";
+import { Answers, sendText } from "./answers.ts";
 import type { Audit, AuditedRequest } from "./audit.ts";
 import { actingAs, type Authentication } from "./authentication.ts";
 import { allComponents, component, type Components, DEPRECATED } from "./component-statuses.ts";
@@ -23,6 +23,7 @@ import type { Kinds } from "./kinds.ts";
 import { timeText } from "./kube-object.ts";
 import { listOptions, type ListOptions, revisionText } from "./list-options.ts";
 import { Pages } from "./pages.ts";
+import { ReadTimeout, withTimeout } from "./request-timeout.ts";
 import { requestInfo } from "./request.ts";
 import type { RequestMeters } from "./request-meters.ts";
 import { isReview, Reviews, type ReviewsOptions } from "./reviews.ts";
@@ -42,7 +43,7 @@ export interface HandlerOptions {
   readonly kubelets: KubeletDoor;
   readonly audit: Audit;
   readonly meters: RequestMeters;
-  readonly metrics: () => string;
+  readonly metrics: () => Promise<string>;
   readonly health: HealthChecks;
   readonly components: Components;
   /** "127.0.1.1:6443" */
@@ -83,7 +84,12 @@ export class Handler {
 
   /** Answers; never rejects. */
   handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    return this.serve(request, response, (call) => (call.info.isResource ? this.resource(call) : this.pages.answer(call)));
+    return this.serve(request, response, async (call) => {
+      const { path, isResource } = call.info;
+      if (this.options.api.apiServices.unavailable.some(({ group, version }) => `${path}/`.startsWith(`/apis/${group}/${version}/`)))
+        sendText(response, 503, "service unavailable\n");
+      else await (isResource ? this.resource(call) : this.pages.answer(call));
+    });
   }
 
   /** A client that wants to speak another protocol, which is to exec, attach or forward a port. Never rejects. */
@@ -151,7 +157,7 @@ export class Handler {
       if (act !== undefined) act.user = user.name;
       await this.authorizeCall(call);
       if (info.verb === "watch") audit.tell("ResponseStarted", audited, { code: 200 }, "allow", clock.now());
-      await api.trace.within(act, () => work(call));
+      await api.trace.within(act, () => withTimeout(info, clock, () => work(call)));
     } catch (error) {
       act?.failed(error);
       failure = error instanceof ApiError ? error : internal(error instanceof Error ? error.message : String(error), { cause: error });
@@ -177,7 +183,8 @@ export class Handler {
       response.destroy();
       return;
     }
-    await this.answers.failure(response, request.headers.accept ?? "", error, warnings);
+    if (error instanceof ReadTimeout) sendText(response, error.code, error.body);
+    else await this.answers.failure(response, request.headers.accept ?? "", error, warnings);
   }
 
   private async authorizeCall({ info, user, request, act }: Call): Promise<void> {

@@ -1,4 +1,4 @@
-/** /healthz, /livez and /readyz (apiserver pkg/server/healthz): named checks, of which etcd is the one that can fail. */
+/** /healthz, /livez and /readyz (apiserver pkg/server/healthz): named checks, and the one that asks etcd. */
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import type { KeyValueStore } from "./key-value-store.ts";
 

@@ -56,6 +56,13 @@ export class StoreError extends Error {
   }
 }
 
+/** etcd did not answer in time. A write may still be applied. */
+export class StoreTimeout extends StoreError {
+  constructor(message: string, options?: ErrorOptions) {
+    super("unavailable", message, options);
+  }
+}
+
 export interface KeyValueStore {
   /** One key, linearizable. @throws StoreError */
   get(key: string): Promise<{ readonly found: KeyValue | undefined; readonly revision: number }>;

@@ -20,7 +20,7 @@ export interface PagesOptions {
   /** "127.0.1.1:6443" */
   readonly address: () => string;
   /** the text of /metrics */
-  readonly metrics: () => string;
+  readonly metrics: () => Promise<string>;
 }
 
 /** As it is asked for, and as it is answered: Go's parser of media types does not take the first. */
@@ -55,21 +55,23 @@ export class Pages {
       return;
     }
     if (request.method !== "GET" && request.method !== "HEAD") throw methodNotAllowed();
+    const { unavailable } = api.apiServices;
     let answer: unknown;
     if (parts.length === 0) answer = { paths: this.paths() };
     else if (first === "version" && parts.length === 1) return sendIndented(response, discovery.VERSION);
     else if (first === "metrics" && parts.length === 1) {
-      response.writeHead(200, { "Content-Type": "text/plain; version=0.0.4; charset=utf-8" }).end(metrics());
+      const text = await metrics();
+      response.writeHead(200, { "Content-Type": "text/plain; version=0.0.4; charset=utf-8" }).end(text);
       return;
     } else if ((first === "api" || first === "apis") && parts.length === 1) {
       const accepts = accepted(request.headers.accept ?? "", { discovery: true });
       if (accepts?.form === "discovery") {
-        sendJson(response, 200, discovery.aggregated(api.types, first === "api", accepts.apiVersion), { "Content-Type": accepts.content });
+        sendJson(response, 200, discovery.aggregated(api.types, first === "api", accepts.apiVersion, unavailable), { "Content-Type": accepts.content });
         return;
       }
-      answer = first === "api" ? discovery.coreVersions(this.options.address()) : discovery.groupList(api.types);
+      answer = first === "api" ? discovery.coreVersions(this.options.address()) : discovery.groupList([...api.types, ...unavailable]);
     } else if (first === "api" && parts.length === 2) answer = discovery.resourceList(api.types, "", second);
-    else if (first === "apis" && parts.length === 2) answer = discovery.groupOf(api.types, second);
+    else if (first === "apis" && parts.length === 2) answer = discovery.groupOf([...api.types, ...unavailable], second);
     else if (first === "apis" && parts.length === 3) answer = discovery.resourceList(api.types, second, third);
     else if (first === "openapi" && second === "v2") {
       this.openapiV2(call);

@@ -2,13 +2,15 @@
  * The objects of one resource in the store: values encoded and sealed, resourceVersion taken from the key's revision, writes
  * repeated on what another writer left (apiserver pkg/storage/etcd3/store.go, GuaranteedUpdate).
  */
-import { alreadyExists, ApiError, expired, internal, notFound, tooLargeResourceVersion } from "./api-error.ts";
+import { alreadyExists, ApiError, expired, internal, internalError, notFound, tooLargeResourceVersion, writeTimeout } from "./api-error.ts";
 import { type ContinueToken, continueToken } from "./continue-token.ts";
+import { decodeFailure } from "./decode-failure.ts";
 import type { Transformer } from "./encryption.ts";
-import { endOf, type KeyEvent, type KeyValue, type KeyValueStore, StoreError } from "./key-value-store.ts";
+import { endOf, type KeyEvent, type KeyValue, type KeyValueStore, StoreError, StoreTimeout } from "./key-value-store.ts";
 import type { KubeObject } from "../schema/index.ts";
 import type { Kinds } from "./kinds.ts";
-import type { ServedType } from "./served-type.ts";
+import { type ServedType, typeName } from "./served-type.ts";
+import type { StorageMeters, StorageOperation } from "./storage-meters.ts";
 
 export interface ObjectPage {
   readonly items: readonly KubeObject[];
@@ -44,6 +46,7 @@ export interface ResourceStoreOptions {
   readonly transformer: Transformer;
   /** how long an object lives, s; 0: for ever */
   readonly ttl: number;
+  readonly meters: StorageMeters;
 }
 
 const RETRIES = 50;
@@ -73,13 +76,13 @@ export class ResourceStore {
   }
 
   async get(namespace: string, name: string): Promise<KubeObject | undefined> {
-    const { found } = await this.ask(this.options.store.get(this.keyOf(namespace, name)));
+    const { found } = await this.ask("get", this.options.store.get(this.keyOf(namespace, name)));
     return found === undefined ? undefined : this.object(found);
   }
 
   /** etcd's current revision, by a linearizable read that returns no object. */
   async revision(): Promise<number> {
-    return (await this.ask(this.options.store.get(this.prefix))).revision;
+    return (await this.ask("get", this.options.store.get(this.prefix))).revision;
   }
 
   /** @param namespace "": all. @throws ApiError 410, 504 */
@@ -88,10 +91,10 @@ export class ResourceStore {
     // key after the last one that was given out
     const start = from === undefined ? prefix : `${prefix}${from.start}`;
     const at = from === undefined ? revision : from.revision;
-    const page = await this.ask(this.options.store.range(start, endOf(prefix), limit, at), at, from);
+    const page = await this.ask("list", this.options.store.range(start, endOf(prefix), limit, at), at, from);
     const last = page.more && page.items.length > 0 ? page.items.at(-1)!.key.slice(prefix.length) : undefined;
     return {
-      items: page.items.map((item) => this.object(item)),
+      items: page.items.map((item) => this.object(item, true)),
       revision: at > 0 ? at : page.revision,
       last,
       remaining: Math.max(0, page.count - page.items.length),
@@ -112,7 +115,7 @@ export class ResourceStore {
     const { namespace = "", name = "" } = object.metadata;
     const key = this.keyOf(namespace, name);
     const bytes = this.encode(object);
-    const written = await this.ask(this.options.store.put(key, 0, this.options.transformer.seal(bytes, key), this.options.ttl));
+    const written = await this.ask("create", this.options.store.put(key, 0, this.options.transformer.seal(bytes, key), this.options.ttl));
     if (!written.done) throw alreadyExists(this.type, name);
     return this.decode(bytes, written.revision);
   }
@@ -150,7 +153,7 @@ export class ResourceStore {
         }
         if (!this.isStale(current)) return current;
       }
-      const written = await this.ask(this.options.store.put(key, revision, this.options.transformer.seal(bytes, key), this.options.ttl));
+      const written = await this.ask("update", this.options.store.put(key, revision, this.options.transformer.seal(bytes, key), this.options.ttl));
       if (written.done) return this.decode(bytes, written.revision);
       current = written.current === undefined ? undefined : this.object(written.current);
       fresh = true;
@@ -166,7 +169,7 @@ export class ResourceStore {
     for (;;) {
       if (current === undefined) throw notFound(this.type, name);
       check(current);
-      const written = await this.ask(this.options.store.delete(key, Number(current.metadata.resourceVersion)));
+      const written = await this.ask("delete", this.options.store.delete(key, Number(current.metadata.resourceVersion)));
       if (written.done) return withRevision(current, written.revision);
       current = written.current === undefined ? undefined : this.object(written.current);
     }
@@ -220,23 +223,27 @@ export class ResourceStore {
     return withRevision(this.type.form?.fromStored(stored) ?? stored, revision);
   }
 
-  private object({ key, value, modRevision }: KeyValue): KubeObject {
+  /** @param inList only a list's error names the key that cannot be decrypted */
+  private object({ key, value, modRevision }: KeyValue, inList = false): KubeObject {
+    const { transformer, meters } = this.options;
+    let plain: Buffer;
     try {
-      const object = this.decode(this.options.transformer.open(value, key), modRevision);
-      if (this.options.transformer.isStale(value)) this.stale.add(object);
+      plain = transformer.open(value, key);
+    } catch (error) {
+      throw internalError(`${inList ? `unable to transform key "${key}": ` : ""}${(error as Error).message}`, { cause: error });
+    }
+    try {
+      const object = this.decode(plain, modRevision);
+      if (transformer.isStale(value)) this.stale.add(object);
       return object;
     } catch (error) {
-      throw new ApiError(
-        500,
-        "InternalError",
-        `Internal error occurred: unable to transform key "${key}": ${(error as Error).message}`,
-        { causes: [{ reason: "", message: (error as Error).message }] },
-        { cause: error },
-      );
+      meters.decodeFailed(typeName(this.type));
+      throw internal(decodeFailure(plain, error as Error), { cause: error });
     }
   }
 
-  private async ask<T>(call: Promise<T>, revision = 0, from?: ContinueToken): Promise<T> {
+  private async ask<T>(operation: StorageOperation, call: Promise<T>, revision = 0, from?: ContinueToken): Promise<T> {
+    const ended = this.options.meters.begin(operation, typeName(this.type));
     try {
       return await call;
     } catch (error) {
@@ -246,7 +253,9 @@ export class ResourceStore {
           ? expired("The resourceVersion for the provided list is too old.")
           : expired(LIST_EXPIRED, continueToken(-1, from.start.replace(/\0$/, "")));
       if (error.code === "future") throw tooLargeResourceVersion(revision, 0);
-      throw internal(error.message, { cause: error });
+      throw error instanceof StoreTimeout ? writeTimeout({ cause: error }) : internal(error.message, { cause: error });
+    } finally {
+      ended();
     }
   }
 }

@@ -2,6 +2,8 @@
  * Questions about who may do what, and about who one is (authorization.k8s.io, authentication.k8s.io): they are answered and stored
  * nowhere. Kubernetes' pkg/registry/authorization and pkg/registry/authentication.
  */
+import { aggregate } from "./admission/write.ts";
+import { tokenFailures } from "./authentication-failure.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import { badRequest, internalError } from "./api-error.ts";
 import type { Authentication } from "./authentication.ts";
@@ -83,8 +85,7 @@ export class Reviews {
       throw internalError((error as Error).message, { cause: error });
     }
     if (judged === undefined) return { user: {}, error: "invalid bearer token" };
-    if ("failure" in judged)
-      return { user: {}, error: judged.failure.startsWith("invalid bearer token") ? `[${judged.failure}]` : `[invalid bearer token, ${judged.failure}]` };
+    if ("failure" in judged) return { user: {}, error: aggregate(tokenFailures(judged.failure)) };
     return { authenticated: true, user: userInfo(judged.user), ...(judged.audiences.length === 0 ? {} : { audiences: judged.audiences }) };
   }
 }

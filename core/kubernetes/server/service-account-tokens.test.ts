@@ -88,8 +88,8 @@ describe("tokens of service accounts", () => {
     const good = await token(tokens);
     const [head, , signature] = good.split(".");
     const forged = `${head!}.${Buffer.from(JSON.stringify({ iss: ISSUER, sub: "system:serviceaccount:kube-system:admin" })).toString("base64url")}.${signature!}`;
-    expect(await tokens.judge(forged)).toEqual({ failure: "invalid bearer token, invalid signature" });
-    expect(await made("ec").tokens.judge(good)).toEqual({ failure: "invalid bearer token, invalid signature" });
+    expect(await tokens.judge(forged)).toEqual({ failure: "invalid signature" });
+    expect(await made("ec").tokens.judge(good)).toEqual({ failure: "invalid signature" });
     expect(await tokens.judge("sekret")).toBeUndefined();
     expect(await tokens.judge(await token(tokens, { audiences: ["vault"] }))).toEqual({
       failure: `token audiences ["vault"] is invalid for the target audiences ["${ISSUER}"]`,

@@ -197,7 +197,7 @@ export class ServiceAccountTokens {
       if ((kid !== "" && kid !== id) || algorithm.name !== header["alg"]) continue;
       if (verify(algorithm.hash, bytes, { key, dsaEncoding: "ieee-p1363" }, Buffer.from(signature, "base64url"))) return claims;
     }
-    return { failure: "invalid bearer token, invalid signature" };
+    return { failure: "invalid signature" };
   }
 
   private lifetime(asked: number, name: string): number {

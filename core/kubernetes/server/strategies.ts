@@ -212,10 +212,8 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
   },
   "apiservices.apiregistration.k8s.io": {
     create(service) {
-      const reason = isMap(part(service, "spec")["service"])
-        ? { status: "False", reason: "FailedDiscoveryCheck", message: "pods are pretended here: nothing answers behind a service" }
-        : { status: "True", reason: "Local", message: "Local APIServices are always available" };
-      service["status"] = { conditions: [{ type: "Available", lastTransitionTime: service.metadata.creationTimestamp, ...reason }] };
+      const local = { type: "Available", status: "True", reason: "Local", message: "Local APIServices are always available" };
+      service["status"] = isMap(part(service, "spec")["service"]) ? {} : { conditions: [{ ...local, lastTransitionTime: service.metadata.creationTimestamp }] };
     },
   },
   "daemonsets.apps": daemonsets,

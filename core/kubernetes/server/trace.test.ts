@@ -179,7 +179,7 @@ describe("what an API server tells", () => {
     await create("first");
     trace.start();
     const { caches } = records("caches").at(-1)!;
-    expect(caches.map(({ resource }) => resource).sort()).toEqual(["configmaps", "customresourcedefinitions", "namespaces"]);
+    expect(caches.map(({ resource }) => resource).sort()).toEqual(["apiservices", "configmaps", "customresourcedefinitions", "namespaces"]);
     expect(caches.find(({ resource }) => resource === "configmaps")).toMatchObject({ revision: store.revision, objects: 1, state: "watching" });
     const before = records("caches").length;
     clock.go(3000);

@@ -6,8 +6,10 @@
 import type { Clock, Timer } from "../../ground/platform/clock.ts";
 import type { CacheFact } from "../../ground/probe/apiserver-channel.ts";
 import { ApiError, expired, internal, tooLargeResourceVersion } from "./api-error.ts";
+import { StoreError } from "./key-value-store.ts";
 import type { KubeObject } from "../schema/index.ts";
 import type { ObjectEvent, ObjectWatchListener, ResourceStore } from "./resource-store.ts";
+import { groupVersion, type ServedType, typeName } from "./served-type.ts";
 
 /** How many events are kept for watches that begin in the past. */
 const WINDOW = 200;
@@ -15,7 +17,7 @@ const WINDOW = 200;
 const FRESH_MS = 3000;
 /** etcd leaves a question for progress unanswered while any watcher of the stream is behind: it is asked again, as Kubernetes does, ms. */
 const ASK_MS = 100;
-const RELIST_MS = [100, 200, 500, 1000, 2000];
+const RELIST_MS = [100, 200, 500, 1000];
 const LIST_PAGE = 500;
 const BOOKMARK_MS = 60_000;
 
@@ -165,10 +167,10 @@ export class WatchCache {
       } catch (error) {
         if (!(error instanceof ApiError)) throw error;
         if (this.closed) return;
-        this.failure = error.message;
+        this.failure = reasonOf(error);
         this.wake();
-        if (this.failures === 0)
-          this.log(`cacher (${this.store.type.plural}): unexpected ListAndWatch error: failed to list: ${error.message}; reinitializing...`);
+        // an etcd that is down is reported once, an object that cannot be read at every attempt
+        if (this.failures === 0 || !(error.cause instanceof StoreError)) this.report(`failed to list ${goType(this.store.type)}: ${this.failure}`);
         const pause = RELIST_MS[Math.min(this.failures++, RELIST_MS.length - 1)]!;
         await new Promise<void>((resolve) => (this.timer = this.clock.after(pause, resolve)));
       }
@@ -234,12 +236,16 @@ export class WatchCache {
   private lost(error: ApiError): void {
     this.watcher = undefined;
     if (this.closed) return;
-    this.failure = error.message;
-    this.log(`cacher (${this.store.type.plural}): unexpected ListAndWatch error: ${error.message}; reinitializing...`);
+    this.failure = reasonOf(error);
+    this.report(this.failure);
     this.drop(error);
     this.wake();
     this.failures++;
     void this.fill();
+  }
+
+  private report(reason: string): void {
+    this.log(`cacher (${typeName(this.store.type)}): unexpected ListAndWatch error: ${reason}; reinitializing...`);
   }
 
   private drop(error: ApiError): void {
@@ -247,4 +253,14 @@ export class WatchCache {
     this.listeners.clear();
     for (const listener of listeners) listener.failed(error);
   }
+}
+
+/** The storage layer's own message, without what an answer to a client adds. */
+function reasonOf({ cause, message }: ApiError): string {
+  return cause instanceof StoreError ? cause.message : message.replace(/^Internal error occurred: /, "");
+}
+
+/** As a reflector names what it lists: "*core.Secret". */
+function goType(type: ServedType): string {
+  return type.custom ? `${groupVersion(type)}, Kind=${type.kind}` : `*${type.group.split(".")[0] || "core"}.${type.kind}`;
 }

@@ -11,10 +11,15 @@ import { type StoreTrace, TraceStore, tracedGrants } from "../../kubernetes/serv
 import type { Log } from "./log.ts";
 import type { Settings } from "./settings.ts";
 
+/** /metrics must answer while etcd is down. */
+const STATUS_MS = 1000;
+
 export interface EtcdLink {
   readonly servers: readonly string[];
   readonly client: Client;
   readonly store: KeyValueStore;
+  /** bytes; undefined where etcd does not answer */
+  databaseSize(): Promise<number | undefined>;
   stopCompacting(): void;
   close(): void;
 }
@@ -36,6 +41,11 @@ export function linkEtcd(servers: readonly string[], settings: Settings["etcd"],
     servers,
     client,
     store: new TraceStore(new EtcdStore(client, watches, leases), trace),
+    databaseSize: () =>
+      client.status({ timeoutMs: STATUS_MS }).then(
+        ({ dbSize }) => Number(dbSize),
+        () => undefined,
+      ),
     stopCompacting: () => compactor.close(),
     close: () => {
       compactor.close();

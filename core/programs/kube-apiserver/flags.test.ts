@@ -48,13 +48,7 @@ describe("kube-apiserver's flags", () => {
   it("are taken as kubeadm writes them, and those without effect are named", () => {
     const flags = parseFlags(KUBEADM);
     expect(flags["service-account-issuer"]).toBe("https://kubernetes.default.svc.cluster.local");
-    expect(flags.unheeded).toEqual(
-      [
-        "--allow-privileged=true",
-        "--proxy-client-cert-file=/etc/kubernetes/pki/front-proxy-client.crt",
-        "--proxy-client-key-file=/etc/kubernetes/pki/front-proxy-client.key",
-      ].map((flag) => `${flag} is accepted and does nothing here`),
-    );
+    expect(flags.unheeded).toEqual(["--allow-privileged=true is accepted and does nothing here"]);
   });
 
   it("may come several times where they are lists", () => {

@@ -103,6 +103,8 @@ const FLAGS = {
   "requestheader-username-headers": list("", "List of request headers to inspect for usernames. X-Remote-User is common."),
   "requestheader-group-headers": list("", "List of request headers to inspect for groups. X-Remote-Group is suggested."),
   "requestheader-extra-headers-prefix": list("", "List of request header prefixes to inspect. X-Remote-Extra- is suggested."),
+  "proxy-client-cert-file": flag("text", "", "Client certificate used to prove the identity of the aggregator when it must call out during a request."),
+  "proxy-client-key-file": flag("text", "", "Private key for the client certificate of --proxy-client-cert-file."),
   "kubelet-client-certificate": flag("text", "", "Path to a client cert file for TLS."),
   "kubelet-client-key": flag("text", "", "Path to a client key file for TLS."),
   "kubelet-certificate-authority": flag("text", "", "Path to a cert file for the certificate authority."),
@@ -155,7 +157,7 @@ const IDLE: Readonly<Record<string, Flag>> = {
       "egress-selector-config-file emulated-version endpoint-reconciler-type external-hostname " +
       "feature-gates goaway-chance kubernetes-service-node-port logging-format oidc-ca-file oidc-client-id oidc-groups-claim " +
       "oidc-groups-prefix oidc-issuer-url oidc-required-claim oidc-signing-algs oidc-username-claim oidc-username-prefix " +
-      "peer-advertise-ip peer-advertise-port peer-ca-file proxy-client-cert-file proxy-client-key-file " +
+      "peer-advertise-ip peer-advertise-port peer-ca-file " +
       "requestheader-uid-headers runtime-config service-account-jwks-uri " +
       "show-hidden-metrics-for-version strict-transport-security-directives tls-cipher-suites tls-min-version tls-sni-cert-key " +
       "tracing-config-file vmodule watch-cache-sizes admission-control allow-metric-labels allow-metric-labels-manifest " +
@@ -173,6 +175,8 @@ export type FlagName = keyof typeof FLAGS;
 export type FlagValues = Readonly<Record<FlagName, string>> & {
   /** lines for the log: flags that were given and do nothing here */
   readonly unheeded: readonly string[];
+  /** files that those flags name: Kubernetes does not start without them */
+  readonly unheededFiles: readonly string[];
 };
 
 function isFlag(name: string): name is FlagName {
@@ -183,6 +187,7 @@ function isFlag(name: string): name is FlagName {
 export function parseFlags(argv: readonly string[]): FlagValues {
   const given = new Set<string>();
   const idleOnes = new Map<string, string>();
+  const unheededFiles: string[] = [];
   const values = Object.fromEntries(Object.entries(FLAGS).map(([name, { value }]) => [name, value])) as Record<FlagName, string>;
   for (let index = 0; index < argv.length; index++) {
     const word = argv[index]!;
@@ -207,9 +212,16 @@ export function parseFlags(argv: readonly string[]): FlagValues {
       throw new FlagError(`invalid argument "${text}" for "--${name}" flag: strconv.ParseInt: parsing "${text}": invalid syntax`);
     if (!isFlag(name)) idleOnes.set(name, text);
     else values[name] = isList === true && given.has(name) ? `${values[name]},${text}` : text;
+    if (!isFlag(name)) unheededFiles.push(...filesOf(name, text));
     given.add(name);
   }
-  return { ...values, unheeded: unheeded(idleOnes) };
+  return { ...values, unheeded: unheeded(idleOnes), unheededFiles };
+}
+
+function filesOf(name: string, text: string): string[] {
+  // certificate,key:names
+  if (name === "tls-sni-cert-key") return text.replace(/:[^/\\]*$/, "").split(",");
+  return text !== "" && /-(file|config)$/.test(name) && name !== "runtime-config" ? [text] : [];
 }
 
 function unheeded(given: ReadonlyMap<string, string>): string[] {

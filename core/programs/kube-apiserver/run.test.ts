@@ -13,6 +13,11 @@ it.each([
     (flag) => `--${flag}=gone`,
   ),
   ...["encryption-provider-config", "audit-policy-file", "token-auth-file"].map((flag) => `--${flag}=gone`),
+  ...["admission-control-config-file", "authentication-config", "authorization-config", "egress-selector-config-file", "oidc-ca-file"].map(
+    (flag) => `--${flag}=gone`,
+  ),
+  "--proxy-client-cert-file=gone --proxy-client-key-file=gone",
+  "--tls-sni-cert-key=gone,gone:example.com",
   "--etcd-certfile=gone --etcd-keyfile=gone",
   "--tls-cert-file=gone --tls-private-key-file=gone",
   `${SIGNS} --service-account-signing-key-file=gone`,

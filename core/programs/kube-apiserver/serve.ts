@@ -11,6 +11,7 @@ import { VERSION } from "../../kubernetes/server/discovery.ts";
 import { Handler } from "../../kubernetes/server/handler.ts";
 import { EtcdHealth } from "../../kubernetes/server/health.ts";
 import { alwaysAllow, type Authorize, rbac, type RoleSource, rulesFor } from "../../kubernetes/server/identity.ts";
+import { informerSyncFailure } from "../../kubernetes/server/informer-sync.ts";
 import type { KeyValueStore } from "../../kubernetes/server/key-value-store.ts";
 import { KubeletDoor } from "../../kubernetes/server/kubelet-door.ts";
 import { EVERYTHING } from "../../kubernetes/server/list-options.ts";
@@ -69,13 +70,14 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     clock,
     draw,
     newUid: randomUUID,
-    log: (text) => log(text, "W"),
+    log: (text, severity) => log(text, severity ?? "W"),
     trace,
     plugins: settings.plugins,
     post: webhookCaller(io.addressBook),
   });
   const find = finder(api);
   const accounts = settings.accounts === undefined ? undefined : new ServiceAccountTokens(settings.accounts, { now: processTime }, randomUUID, find);
+  const meters = new RequestMeters();
   const authentication = new Authentication({
     authorities: fingerprints(settings.clientCa),
     certificates: [settings.clientCa, settings.frontProxyCa].join("\n"),
@@ -85,12 +87,13 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     bootstrap: settings.bootstrapTokens ? find : undefined,
     anonymous: settings.anonymous,
     now: processTime,
+    onRefusal: (reason) => log(`"Unable to authenticate the request" err=${JSON.stringify(reason)}`, "E"),
+    onCertificate: (seconds) => meters.certificateSeen(seconds),
   });
   const roles: RoleSource = {
     list: async (plural, namespace) =>
       (await api.named("rbac.authorization.k8s.io", plural)!.reads.list(namespace, { ...EVERYTHING, resourceVersion: "0" })).items,
   };
-  const meters = new RequestMeters();
   const state = { bootstrapped: false, ending: false, port: settings.bind.port };
   const audit = auditWriter(settings.audit, log, (line) => io.stdout.write(line));
   const handler = new Handler({
@@ -103,9 +106,10 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     kubelets: new KubeletDoor(settings.kubelet, io.addressBook),
     audit: new Audit(settings.audit.policy, audit.write),
     meters,
-    metrics: () =>
+    metrics: async () =>
+      api.meters.text(await Promise.all(etcds.map((etcd) => etcd.databaseSize()))) +
       meters.text(new Map(api.cacheFacts().map(({ group, resource, objects }) => [group === "" ? resource : `${resource}.${group}`, objects])), startedAt),
-    health: healthChecks(settings, store, state, (text) => log(text, "W")),
+    health: healthChecks(settings, api, store, state, (text) => log(text, "W")),
     components: components(
       settings,
       etcds.map((etcd) => etcd.store),
@@ -256,6 +260,7 @@ function authorizer(modes: readonly string[], api: Api, roles: RoleSource): Auth
 
 function healthChecks(
   settings: Settings,
+  api: Api,
   store: KeyValueStore,
   state: { readonly bootstrapped: boolean; readonly ending: boolean },
   log: (text: string) => void,
@@ -271,12 +276,13 @@ function healthChecks(
       log: fine,
       etcd: () => health.failure(),
       "etcd-readiness": () => readiness.failure(),
+      "informer-sync": () => Promise.resolve(informerSyncFailure(api)),
       "poststarthook/start-system-namespaces-controller": begun,
       "poststarthook/rbac/bootstrap-roles": begun,
       "poststarthook/start-quorum-lab-controllers": fine,
       shutdown: () => Promise.resolve(state.ending ? "process is shutting down" : ""),
     },
-    readyOnly: new Set(["etcd-readiness", "shutdown"]),
+    readyOnly: new Set(["etcd-readiness", "informer-sync", "shutdown"]),
     log,
   };
 }

@@ -83,6 +83,9 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
   const advertise = flags["advertise-address"] !== "" ? flags["advertise-address"] : flags["bind-address"] === "0.0.0.0" ? "127.0.0.1" : flags["bind-address"];
   const ips = rangeOf(flags, "service-cluster-ip-range", ClusterIps);
   const plugins = pluginsOf(flags);
+  for (const file of flags.unheededFiles) readTlsFile(path(file));
+  // no request is proxied here, but a server without this pair must not start
+  if (real("proxy-client-cert-file") !== "" && real("proxy-client-key-file") !== "") readPair(real("proxy-client-cert-file"), real("proxy-client-key-file"));
   const clientCa = read(real("client-ca-file"));
   const frontProxyCa = read(real("requestheader-client-ca-file"));
   const servingFiles: [string, string] =

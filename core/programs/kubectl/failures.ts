@@ -123,6 +123,9 @@ export function failureText(error: unknown): string {
 
 export function statusOf(body: unknown, code: number): Status {
   if (isObject(body) && body["kind"] === "Status") return body as unknown as Status;
+  if (code === 503) return { code, reason: "ServiceUnavailable", message: "the server is currently unable to handle the request" };
+  if (code === 504)
+    return { code, reason: "Timeout", message: "the server was unable to return a response in the time allotted, but may still be processing the request" };
   return { code, reason: "", message: `an error on the server (${JSON.stringify(textOf(body))}) has prevented the request from succeeding` };
 }
 

@@ -28,6 +28,8 @@ export interface AdmissionWays extends AccountWays, AddressWays, WebhookWays {
   readonly plugins: ReadonlySet<string>;
   /** A plugin has changed the object, for whoever follows the request. */
   changed(plugin: string): void;
+  /** From the watch cache, so that an update needs no further call to etcd. */
+  cachedNamespace(name: string): Promise<KubeObject | undefined>;
 }
 
 const NAMESPACES = { group: "", plural: "namespaces", kind: "Namespace" };
@@ -59,7 +61,7 @@ export class StandardAdmission implements Admission {
     const { type, object, operation, context } = write;
     const { ways } = this;
     if (ways.plugins.has("AlwaysDeny")) throw forbidden(type, object.metadata.name ?? "", "admission control is denying all modifications");
-    if (operation === "CREATE" && type.namespaced) await this.checkNamespace(write);
+    if (operation !== "DELETE" && type.namespaced) await this.checkNamespace(write);
     if (operation === "CREATE" && typeName(type) === "pods") await this.fillPod(write);
     if (operation === "CREATE" && typeName(type) === SIGNING_REQUESTS) {
       const { username: _, uid: __, groups: ___, extra: ____, ...asked } = part(object, "spec");
@@ -140,11 +142,13 @@ export class StandardAdmission implements Admission {
       throw forbidden(type, name, "use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed");
   }
 
-  private async checkNamespace({ type, object }: Write): Promise<void> {
+  /** Objects that a forced finalize has left behind can be deleted, but not changed. */
+  private async checkNamespace({ type, object, operation }: Write): Promise<void> {
     const name = object.metadata.namespace ?? "";
-    const found = await this.ways.find("", "namespaces", "", name);
+    const cached = operation === "UPDATE" ? await this.ways.cachedNamespace(name) : undefined;
+    const found = cached ?? (await this.ways.find("", "namespaces", "", name));
     if (found === undefined) throw notFound(NAMESPACES, name);
-    if (found.metadata.deletionTimestamp === undefined) return;
+    if (operation === "UPDATE" || found.metadata.deletionTimestamp === undefined) return;
     const refusal = forbidden(type, object.metadata.name ?? "", `unable to create new content in namespace ${name} because it is being terminated`);
     throw new ApiError(refusal.code, refusal.reason, refusal.message, {
       ...refusal.details,
