@@ -4,6 +4,7 @@
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
+import { REGISTER_FILE, REGISTER_VERSION } from "../ground/platform/node/address-register.ts";
 import { OWNERS_VERSION } from "../ground/platform/rights/owners.ts";
 import { JOURNAL_VERSION } from "../hosts/units/journal.ts";
 import { laterFormat } from "./contract/later-format.ts";
@@ -20,6 +21,7 @@ const HEAD_BYTES = 64;
 export function refuseLaterSideFiles(folder: string): void {
   for (const path of filesIn(join(folder, "journal"))) refuseLater(path, JOURNAL_VERSION);
   for (const path of filesIn(join(folder, "owners"))) refuseLater(path, OWNERS_VERSION);
+  if (existsSync(join(folder, REGISTER_FILE))) refuseLater(join(folder, REGISTER_FILE), REGISTER_VERSION);
   if (existsSync(join(folder, FAULTS_FILE))) refuseLater(join(folder, FAULTS_FILE), FAULTS_VERSION);
   if (existsSync(join(folder, STATE_FILE))) refuseLater(join(folder, STATE_FILE), STATE_VERSION);
 }

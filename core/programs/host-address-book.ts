@@ -4,7 +4,9 @@ import { plainAddressBook } from "../ground/platform/address-book.ts";
 import { fold } from "../ground/platform/folded-addresses.ts";
 import { isEverywhere } from "../ground/platform/listening.ts";
 import { HOST_ADDRESSES, type HostAddresses } from "../ground/probe/channel.ts";
+import { AddressRegister } from "../ground/platform/node/address-register.ts";
 import { HostNames } from "./host-names.ts";
+import { hostStoredAddresses } from "./host-stored-addresses.ts";
 
 /** and "*", by which some mean all addresses */
 const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
@@ -22,8 +24,11 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
     return { host: Object.hasOwn(host.hosts, name) ? host.hosts[name]! : meant, port };
   };
   const onMachine = (at: Address): Address => (host.folded === true && (at.host === own || others.has(at.host)) ? fold(at) : at);
+  const resolve = (address: Address): Address => (address.port === 0 ? inLab(address) : onMachine(inLab(address)));
+  const { register, roots = host.hosts } = host;
   return {
-    resolve: (address) => (address.port === 0 ? inLab(address) : onMachine(inLab(address))),
+    resolve,
+    ...(register !== undefined && { stored: hostStoredAddresses({ resolve }, Object.keys(roots), new AddressRegister(register)) }),
     names,
     listenAt(address) {
       const at = inLab(address);

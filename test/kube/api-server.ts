@@ -23,7 +23,8 @@ export class ApiServer {
   readonly folder = this.servers.folder;
   private etcdPort = 0;
 
-  constructor(private readonly kubectl: RealKubectl) {}
+  /** @param kubectl absent: only `own` is used */
+  constructor(private readonly kubectl: Pick<RealKubectl, "program"> = { program: "" }) {}
 
   /** With the lab's own controllers, until its node is ready. */
   async start(): Promise<void> {
@@ -63,7 +64,7 @@ export class ApiServer {
       "10.96.0.0/16",
       ...flags,
     ]);
-    while ((await this.run("get", "--raw", "/readyz").catch(String)) !== "ok") await pause(300);
+    while ((await this.own(["get", "--raw", "/readyz"])).stdout !== "ok") await pause(300);
   }
 
   /** A program that works for this cluster, as its administrator. */
@@ -79,6 +80,11 @@ export class ApiServer {
       "127.0.0.1",
       ...args,
     ]);
+  }
+
+  /** Their files stay. */
+  stopServers(): Promise<void> {
+    return this.servers.stop();
   }
 
   close(): Promise<void> {

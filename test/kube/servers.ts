@@ -95,13 +95,17 @@ export class Servers {
   }
 
   /** Ends the newest first: an API server before its store. */
-  async close(): Promise<void> {
-    for (const child of this.running.reverse()) {
+  async stop(): Promise<void> {
+    for (const child of this.running.splice(0).reverse()) {
       if (child.exitCode !== null || child.signalCode !== null) continue;
       const gone = once(child, "exit");
       child.kill("SIGTERM");
       await gone;
     }
+  }
+
+  async close(): Promise<void> {
+    await this.stop();
     rmSync(this.folder, { recursive: true, force: true });
   }
 }

@@ -33,6 +33,7 @@ import { Roster } from "./roster.ts";
 import { Upstream } from "./upstream.ts";
 import { UpstreamWatches } from "./upstream-watches.ts";
 import { Broadcasts } from "./watch-broadcast.ts";
+import { memberRefusal } from "../../ground/platform/stored-addresses.ts";
 
 /** grpc-go's bound of a request; etcd's proxy leaves it as it is. */
 const RECEIVE_BYTES_MAX = 4 * 1024 * 1024;
@@ -276,6 +277,8 @@ class Proxy implements RunningProxy {
     const sync = async (): Promise<void> => {
       const { members } = await upstream.unary(ClusterService.MemberList, { linearizable: true }, { timeoutMs: SYNC_MS, signal: this.stopping.signal });
       const endpoints = members.filter(({ isLearner }) => !isLearner).flatMap(({ clientURLs }) => clientURLs);
+      const refusal = endpoints.map((url) => memberRefusal(this.options.addressBook?.stored, upstream.endpoints, url)).find((one) => one !== undefined);
+      if (refusal !== undefined) throw new Error(refusal);
       // a member that has just joined has none yet
       if (endpoints.length === 0 || endpoints.join() === upstream.endpoints.join()) return;
       upstream.setEndpoints(endpoints);

@@ -2,6 +2,7 @@
 import { type Agent, type ClientRequest, type IncomingMessage, type RequestOptions, request as httpRequest } from "node:http";
 import type { Timer } from "../../ground/platform/clock.ts";
 import { plainAgent } from "../../ground/tls/plain-agent.ts";
+import { refusedRequest } from "../../ground/tls/refused-request.ts";
 import { type SecureTarget, TlsAgent } from "../../ground/tls/tls-agent.ts";
 import { TlsDialer } from "../../ground/tls/tls-dial.ts";
 import { noTls } from "../../ground/tls/tls-info.ts";
@@ -10,7 +11,16 @@ import type { PeerContext } from "./peer-context.ts";
 import { CLUSTER_ID_MISMATCH, INCOMPATIBLE_VERSION, requestHeaders } from "./peer-headers.ts";
 import type { TransportOptions } from "./transport.ts";
 
-export type PeerErrorCode = "peer.cut" | "peer.timeout" | "peer.removed" | "peer.incompatible" | "peer.cluster" | "peer.status" | "peer.stopped" | "peer.short";
+export type PeerErrorCode =
+  | "peer.cut"
+  | "peer.refused"
+  | "peer.timeout"
+  | "peer.removed"
+  | "peer.incompatible"
+  | "peer.cluster"
+  | "peer.status"
+  | "peer.stopped"
+  | "peer.short";
 
 export class PeerError extends Error {
   override readonly name = "PeerError";
@@ -69,6 +79,8 @@ export function openRequest(
   pooled: boolean,
 ): ClientRequest {
   const { options } = context;
+  const refusal = options.addressBook.stored?.refusal(url.href.replace(/\/$/, ""));
+  if (refusal !== undefined) return refusedRequest(new PeerError("peer.refused", refusal));
   const secure = url.protocol === "https:" || url.protocol === "unixs:";
   const written = { host: bareHost(url), port: Number(url.port || (secure ? 443 : 80)) };
   const address = options.addressBook.resolve(written);

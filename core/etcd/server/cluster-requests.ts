@@ -30,6 +30,7 @@ export class ClusterRequests {
     const id = computeMemberId(peerUrls, "", Math.floor(clock.now() / 1000));
     const added: ClusterMember = { id, name: "", peerUrls, clientUrls: [], isLearner };
     this.mayAdd(added);
+    for (const url of peerUrls) this.parts.addressBook.stored?.register(url);
     const type = isLearner ? ConfChangeType.ConfChangeAddLearnerNode : ConfChangeType.ConfChangeAddNode;
     await this.configure(ConfChange.create({ type, nodeId: id, context: encodeMember(added) }), context);
     return pb.MemberAddResponse.create({ member: toWire(added), members: state.cluster.members().map(toWire) });
@@ -44,6 +45,7 @@ export class ClusterRequests {
 
   async update(request: pb.MemberUpdateRequest, context: RequestContext): Promise<pb.MemberUpdateResponse> {
     await this.parts.gate.requireAdmin(context);
+    for (const url of request.peerURLs) this.parts.addressBook.stored?.register(url);
     const changed = encodeMember({ id: request.ID, peerUrls: request.peerURLs, isLearner: false, name: "", clientUrls: [] });
     await this.configure(ConfChange.create({ type: ConfChangeType.ConfChangeUpdateNode, nodeId: request.ID, context: changed }), context);
     return pb.MemberUpdateResponse.create({ members: this.wireMembers() });

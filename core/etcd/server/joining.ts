@@ -65,6 +65,8 @@ export async function firstMembers(parts: JoiningParts): Promise<FirstMembers> {
   if (own === undefined) throw new BootstrapError(`couldn't find local name ${JSON.stringify(options.name)} in the initial cluster configuration`);
   if (options.newCluster) await checkAdvertised(parts, own);
   refuseDuplicates("initial", options.initialCluster);
+  // only here: beside a data directory the flag is ignored, and may have been copied with it
+  for (const url of [...options.initialCluster.values()].flat()) parts.addressBook.stored?.register(url);
   return options.newCluster ? newCluster(parts) : existingCluster(parts);
 }
 
@@ -83,7 +85,7 @@ async function newCluster(parts: JoiningParts): Promise<FirstMembers> {
   return { memberId, clusterId, members, remotes: [], isNew: true };
 }
 
-async function discovered({ options }: JoiningParts, discover: Discover, self: bigint): Promise<readonly Member[]> {
+async function discovered({ options, addressBook }: JoiningParts, discover: Discover, self: bigint): Promise<readonly Member[]> {
   let text: string;
   try {
     text = await discover(self, printInitialCluster(options.initialCluster));
@@ -92,6 +94,7 @@ async function discovered({ options }: JoiningParts, discover: Discover, self: b
   }
   const named = parseInitialCluster(text);
   refuseDuplicates("discovery", named);
+  for (const url of [...named.values()].flat()) addressBook.stored?.register(url);
   const members = membersOf(named, options.initialClusterToken);
   // etcd would go on and fail later, without a member of its own
   if (!members.some(({ id }) => id === self)) throw new BootstrapError(`discovery cluster ${printInitialCluster(named)} does not name member ${hex(self)}`);

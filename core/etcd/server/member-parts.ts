@@ -2,6 +2,7 @@
 import type { ApplyResult } from "../apply/applier.ts";
 import type { Passwords } from "../auth/passwords.ts";
 import type { Transport } from "../peer/transport.ts";
+import type { AddressBook } from "../../ground/platform/address-book.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
 import type { Meters } from "../../ground/platform/meters.ts";
 import type { Applying } from "./applying.ts";
@@ -22,6 +23,7 @@ export interface MemberParts {
   readonly options: MemberOptions;
   readonly memberId: bigint;
   readonly clusterId: bigint;
+  readonly addressBook: AddressBook;
   readonly clock: Clock;
   readonly log: Log;
   readonly telemetry: Telemetry;

@@ -65,6 +65,8 @@ export class Remote {
    * @throws RemoteError
    */
   async fetch(url: string, path: string, options: RemoteRequest): Promise<RemoteAnswer> {
+    const refusal = this.parts.addressBook.stored?.refusal(url);
+    if (refusal !== undefined) throw new RemoteError(refusal);
     const target = new URL(path, url);
     const secure = target.protocol === "https:" || target.protocol === "unixs:";
     const unix = target.protocol.startsWith("unix");

@@ -311,6 +311,7 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
   );
   const leadership = new Leadership({ standing, loop, reads, clock, log, heartbeatMs: options.heartbeatMs });
   const parts: MemberParts = {
+    addressBook,
     options,
     memberId,
     clusterId,

@@ -4,6 +4,8 @@
  * loopback address a host's ports are other ports on it. URLs stay as they were written (ids are hashes of them); only
  * the moment of dialling or listening asks the book.
  */
+import type { StoredAddresses } from "./stored-addresses.ts";
+
 export interface Address {
   readonly host: string;
   readonly port: number;
@@ -14,6 +16,8 @@ export interface AddressBook {
   resolve(address: Address): Address;
   /** A part of Kubernetes tells of a connection that it has made: a cut link to that host ends it, now or later. Absent where nothing is cut. */
   dialled?(connection: Connection, address: Address): void;
+  /** To be asked before dialling an address that was read from etcd. Absent outside a lab. */
+  readonly stored?: StoredAddresses;
 }
 
 export interface Connection {

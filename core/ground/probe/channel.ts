@@ -57,4 +57,6 @@ export interface HostAddresses {
   readonly roots?: Readonly<Record<string, string>>;
   /** the system does not have these addresses: they stand for ports of 127.0.0.1 (folded-addresses.ts) */
   readonly folded?: boolean;
+  /** the real path of the lab's register of addresses (address-register.ts) */
+  readonly register?: string;
 }

@@ -23,6 +23,8 @@ import { Trace } from "./trace.ts";
 import { controllerAct } from "./trace-act.ts";
 import { type Surroundings, Writes } from "./writes.ts";
 import type { CacheFact, ObjectName } from "../../ground/probe/apiserver-channel.ts";
+import type { StoredAddresses } from "../../ground/platform/stored-addresses.ts";
+import { registerExisting, registerWritten } from "./object-addresses.ts";
 
 export interface ApiOptions {
   /** the same for all, unless --etcd-servers-overrides says otherwise */
@@ -48,6 +50,8 @@ export interface ApiOptions {
   readonly plugins?: ReadonlySet<string>;
   /** absent: no webhook can be reached */
   readonly post?: AdmissionWays["post"];
+  /** absent outside a lab */
+  readonly stored?: StoredAddresses | undefined;
 }
 
 export interface Resource {
@@ -98,6 +102,11 @@ export class Api {
       },
       serviceAccount: (namespace, name) => this.resource("", "v1", "serviceaccounts")!.reads.get(namespace, name, "").catch(orUndefined),
       post: options.post ?? (() => Promise.reject(new Error("connect: network is unreachable"))),
+      refusal: async (url, owner) => {
+        await this.migrateAddresses();
+        return options.stored?.refusal(url, owner);
+      },
+      admitted: (write) => options.stored && registerWritten(options.stored, write),
       newUid,
       pause: (ms) => new Promise((resolve) => void clock.after(ms, resolve)),
       ips: options.ips,
@@ -169,6 +178,8 @@ export class Api {
     for (const cache of this.caches.values()) cache.start();
     void this.followDefinitions();
     this.apiServices.start();
+    const migrate = (): void => void this.migrateAddresses().catch(() => this.closed || this.options.clock.after(AGAIN_MS, migrate));
+    migrate();
   }
 
   close(): void {
@@ -176,6 +187,13 @@ export class Api {
     this.endWatch?.();
     this.apiServices.close();
     for (const cache of this.caches.values()) cache.close();
+  }
+
+  /** @throws ApiError, StoreError */
+  private async migrateAddresses(): Promise<void> {
+    const { stored, storeFor, root } = this.options;
+    const list = async (group: string, plural: string): Promise<readonly KubeObject[]> => (await this.named(group, plural)!.reads.list("", EVERYTHING)).items;
+    if (stored !== undefined) await this.trace.outside(() => registerExisting(stored, list, storeFor(this.named("", "namespaces")!.type), root));
   }
 
   private add(type: ServedType): WatchCache | undefined {

@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type ConnectionOptions, checkServerIdentity, type TLSSocket } from "node:tls";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
+import type { Address, AddressBook } from "../../ground/platform/address-book.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, internal, internalError } from "./api-error.ts";
 import { isMap, listAt, numberAt, textAt } from "./kube-object.ts";
@@ -56,8 +56,10 @@ export class KubeletDoor {
     const addresses = listAt(node, "status.addresses").filter(isMap);
     const host = this.credentials.addressTypes.map((type) => addresses.find((one) => one["type"] === type)).find((one) => one !== undefined);
     if (host === undefined) throw internal(`no preferred addresses found; known addresses: []`);
-    const port = numberAt(node, "status.daemonEndpoints.kubeletEndpoint.Port", 0) || PORT;
-    return { host: String(host["address"]), port, path: `/${path}${query.size === 0 ? "" : `?${query.toString()}`}` };
+    const place = { host: String(host["address"]), port: kubeletPort(node), path: `/${path}${query.size === 0 ? "" : `?${query.toString()}`}` };
+    const refusal = this.book.stored?.refusal(kubeletUrl(place), node.metadata.uid ?? "");
+    if (refusal !== undefined) throw internal(`error dialing backend: ${refusal}`);
+    return place;
   }
 
   /** Passes a request that is not upgraded, such as for a log, and its answer. @throws ApiError 500 */
@@ -123,7 +125,11 @@ export class KubeletDoor {
   }
 }
 
-function at({ host, port }: KubeletPlace): string {
+export const kubeletPort = (node: KubeObject): number => numberAt(node, "status.daemonEndpoints.kubeletEndpoint.Port", 0) || PORT;
+
+export const kubeletUrl = (address: Address): string => `https://${at(address)}`;
+
+function at({ host, port }: Address): string {
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 

@@ -12,6 +12,7 @@ import { LabPki } from "../../hosts/member/lab-pki.ts";
 import type { SpawnMember } from "../../hosts/member/member-process.ts";
 import type { HostFiles, ShellWorld } from "../../hosts/shell/world.ts";
 import type { Clock } from "../../ground/platform/clock.ts";
+import { AddressRegister, REGISTER_FILE } from "../../ground/platform/node/address-register.ts";
 import { statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import type { ApiserverWord } from "../../ground/probe/apiserver-channel.ts";
 import type { MemberWord } from "../../ground/probe/channel.ts";
@@ -108,6 +109,8 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
     kubernetes: furnishKubernetes,
   };
   const roots = Object.fromEntries(plan.map(({ host }) => [host, join(realpathSync.native(folder), "hosts", host)]));
+  const register = join(realpathSync.native(folder), REGISTER_FILE);
+  new AddressRegister(register).create(move !== undefined);
   const hosts = plan.map((own): LabHostMachine => {
     const host: LabHostMachine = new LabHostMachine({
       folder,
@@ -115,7 +118,7 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
       plan: planOf(own),
       isNew: move === undefined,
       pki,
-      addresses: { ...hostAddresses(own.host, plan, original), roots, folded: options.folded },
+      addresses: { ...hostAddresses(own.host, plan, original), roots, register, folded: options.folded },
       clock,
       etcdProgram,
       kubeApiserverProgram,

@@ -23,6 +23,7 @@ import { systemResolver } from "./srv-discovery.ts";
 import { prepareClientTls, preparePeerTls, tellClientTls } from "./tls-settings.ts";
 import { TraceExporter } from "./trace-exporter.ts";
 import { addressOf, printDuration } from "./values.ts";
+import { loggingRefusals, registerOwnUrls } from "./stored-peers.ts";
 
 export interface ServeEnvironment {
   readonly log: ZapLog;
@@ -62,6 +63,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     };
     bound = await bindClients(listening);
     if (settings.failure !== undefined) throw settings.failure;
+    registerOwnUrls(options, addressBook);
     options = { ...options, initialCluster: await namedMembers(settings, systemResolver(addressBook), log) };
     tellSettings({ ...settings, member: options }, log);
     warnOfLimits(options, log);
@@ -71,7 +73,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       disk: nodeDisk,
       clock: nodeClock,
       random,
-      addressBook,
+      addressBook: loggingRefusals(addressBook, log),
       log,
       channel,
       peerDialer,

@@ -74,6 +74,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     trace,
     plugins: settings.plugins,
     post: webhookCaller(io.addressBook),
+    stored: io.addressBook.stored,
   });
   const find = finder(api);
   const accounts = settings.accounts === undefined ? undefined : new ServiceAccountTokens(settings.accounts, { now: processTime }, randomUUID, find);

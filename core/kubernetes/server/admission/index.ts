@@ -30,6 +30,8 @@ export interface AdmissionWays extends AccountWays, AddressWays, WebhookWays {
   changed(plugin: string): void;
   /** From the watch cache, so that an update needs no further call to etcd. */
   cachedNamespace(name: string): Promise<KubeObject | undefined>;
+  /** Nothing has refused the write. */
+  admitted(write: Write): void;
 }
 
 const NAMESPACES = { group: "", plural: "namespaces", kind: "Namespace" };
@@ -95,6 +97,7 @@ export class StandardAdmission implements Admission {
     if (makesPods && type.namespaced && ways.plugins.has("PodSecurity")) checkSecurity(write, await ways.find("", "namespaces", "", namespace));
     if (ways.plugins.has("ValidatingAdmissionWebhook")) await askWebhooks("validating", write, ways);
     if (isNew && type.namespaced && !isEvent(type) && ways.plugins.has("ResourceQuota")) await chargeQuotas(write, ways);
+    ways.admitted(write);
   }
 
   ended(write: Write): void {

@@ -11,6 +11,8 @@ import type { Lookups, Write } from "./write.ts";
 
 export interface WebhookWays extends Lookups {
   newUid(): string;
+  /** @param owner the UID of the webhook configuration @returns why the lab does not call this URL; undefined: it does */
+  refusal(url: string, owner: string): Promise<string | undefined>;
   /** @param ca PEM; "": the system's @throws Error in Go's words */
   post(url: string, ca: string, body: unknown, timeoutMs: number): Promise<unknown>;
 }
@@ -22,13 +24,19 @@ export async function askWebhooks(stage: "mutating" | "validating", write: Write
   // or a broken one could never be taken away
   if (write.type.group === GROUP) return [];
   const changed: string[] = [];
-  for (const hook of (await ways.cached(GROUP, `${stage}webhookconfigurations`)).flatMap((one) => listAt(one, "webhooks").filter(isMap))) {
+  const hooks = (await ways.cached(GROUP, `${stage}webhookconfigurations`)).flatMap((configuration) =>
+    listAt(configuration, "webhooks")
+      .filter(isMap)
+      .map((hook) => ({ hook, configuration })),
+  );
+  for (const { hook, configuration } of hooks) {
     if (!listAt(hook, "rules").some((rule) => isAbout(rule, write))) continue;
     const name = textAt(hook, "name");
     const request = requestOf(write, ways.newUid());
     let response: unknown;
     try {
       if (!(await isSelected(hook, write, request, ways))) continue;
+      await checkUrl(hook, configuration, write, ways);
       response = await call(hook, request, ways);
     } catch (error) {
       if (error instanceof ApiError) throw error;
@@ -52,6 +60,16 @@ export async function askWebhooks(stage: "mutating" | "validating", write: Write
     changed.push(name);
   }
   return changed;
+}
+
+/** A refused URL counts as a failed call, so the failurePolicy decides. Where that ignores it, the client gets a warning. @throws Error */
+async function checkUrl(hook: JsonMap, { kind, metadata }: KubeObject, write: Write, ways: WebhookWays): Promise<void> {
+  const url = textAt(hook, "clientConfig.url");
+  const refusal = url === "" ? undefined : await ways.refusal(url, metadata.uid ?? "");
+  if (refusal === undefined) return;
+  const reason = `${refusal}. To remove the webhook: kubectl delete ${kind.toLowerCase()} ${metadata.name ?? ""}`;
+  if (hook["failurePolicy"] === "Ignore") write.context.warn(`webhook ${JSON.stringify(textAt(hook, "name"))} was skipped: ${reason}`);
+  throw new Error(reason);
 }
 
 function isAbout(rule: unknown, { operation, type, subresource }: Write): boolean {

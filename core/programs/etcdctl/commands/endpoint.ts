@@ -4,6 +4,7 @@ import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { formatDuration } from "../../go/duration.ts";
 import { type Connection, connected } from "../connection.ts";
 import { type EndpointHealth, printAnswer } from "../printers/index.ts";
+import { memberRefusal } from "../../../ground/platform/stored-addresses.ts";
 
 /** @param cluster all that the member list knows, not those of --endpoints */
 async function endpointsOf(connection: Connection, cluster: boolean): Promise<readonly string[]> {
@@ -17,9 +18,16 @@ async function endpointsOf(connection: Connection, cluster: boolean): Promise<re
   }
 }
 
+/** An endpoint that the user named is never refused. */
+function refusalOf({ io, endpoints }: Connection, endpoint: string): string | undefined {
+  return endpoints.includes(endpoint) ? undefined : memberRefusal(io.addressBook.stored, endpoints, endpoint);
+}
+
 async function healthOf(connection: Connection, endpoint: string): Promise<EndpointHealth> {
   const started = performance.now();
   const took = (): string => formatDuration(Math.round((performance.now() - started) * 1e6));
+  const refusal = refusalOf(connection, endpoint);
+  if (refusal !== undefined) return { endpoint, health: false, took: took(), error: refusal };
   const client = connection.to(endpoint, "client");
   try {
     await connection.ask((options) => client.range({ key: Buffer.from("health") }, options));
@@ -71,6 +79,8 @@ async function each<T>(
   const answers = await Promise.all(
     (await endpointsOf(connection, cluster)).map(async (endpoint) => {
       try {
+        const refusal = refusalOf(connection, endpoint);
+        if (refusal !== undefined) throw new ExitError(Exit.Error, refusal);
         return await ask(endpoint);
       } catch (error) {
         if (!(error instanceof ExitError)) throw error;

@@ -5,6 +5,7 @@ import { TlsDialer } from "../../../ground/tls/tls-dial.ts";
 import { noTls } from "../../../ground/tls/tls-info.ts";
 import { tlsErrorText } from "../../../ground/tls/tls-words.ts";
 import type { ProgramIo } from "../../program.ts";
+import { memberRefusal } from "../../../ground/platform/stored-addresses.ts";
 
 export interface V2Node {
   readonly key?: string;
@@ -62,6 +63,8 @@ interface Answer {
 
 export class V2Client {
   private readonly secure: TlsAgent;
+  /** the endpoints that the user gave */
+  private readonly named: readonly string[];
 
   constructor(
     private endpoints: readonly string[],
@@ -74,6 +77,7 @@ export class V2Client {
     /** is told of each request before it is sent */
     private readonly told: (curl: string) => void = () => undefined,
   ) {
+    this.named = endpoints;
     this.secure = new TlsAgent(dialer, { keepAlive: false });
   }
 
@@ -155,6 +159,8 @@ export class V2Client {
   }
 
   once(endpoint: string, method: string, path: string, body?: string, wait = false, type = "application/x-www-form-urlencoded"): Promise<Answer> {
+    const refusal = this.named.includes(endpoint) ? undefined : memberRefusal(this.io.addressBook.stored, this.named, endpoint);
+    if (refusal !== undefined) return Promise.reject(new Error(refusal));
     const url = new URL(endpoint.includes("://") ? endpoint : `http://${endpoint}`);
     const secure = url.protocol === "https:";
     const address = this.io.addressBook.resolve({ host: url.hostname, port: Number(url.port || (secure ? 443 : 80)) });

@@ -5,6 +5,7 @@ import { API_VERSION, type ClusterConfiguration, CONTROL_PLANE, durationMs, NODE
 import { KubeadmError, type Machine } from "../machine.ts";
 import { clusterOf, readDocuments } from "../read-configuration.ts";
 import { type Api, groups, objectOf, readers, SYSTEM } from "./api.ts";
+import { checkStored, endpointsIn } from "./stored-endpoints.ts";
 
 const NODES = "system:nodes";
 
@@ -12,6 +13,7 @@ export const clusterText = (cluster: ClusterConfiguration): string => yamlText({
 
 export async function uploadCluster(machine: Machine, api: Api, cluster: ClusterConfiguration): Promise<void> {
   machine.say('[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace');
+  for (const url of endpointsIn(cluster)) machine.io.addressBook.stored?.register(url);
   const map = objectOf("ConfigMap", SYSTEM, "kubeadm-config", { data: { ClusterConfiguration: clusterText(cluster) } });
   await api.put(map, ...readers("kubeadm:nodes-kubeadm-config", map, groups(NODE_TOKEN_GROUP, NODES)));
 }
@@ -32,10 +34,12 @@ async function mapValue(api: Api, name: string, key: string): Promise<string> {
 export async function downloadCluster(machine: Machine, api: Api, who: string): Promise<ClusterConfiguration> {
   machine.say(`[${who}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
   machine.say(`[${who}] Use 'kubeadm init phase upload-config --config your-config.yaml' to re-upload it.`);
-  return clusterOf(
+  const cluster = clusterOf(
     readDocuments(await mapValue(api, "kubeadm-config", "ClusterConfiguration"), (line) => machine.warn(line))["ClusterConfiguration"],
     machine.version,
   );
+  checkStored(machine, endpointsIn(cluster));
+  return cluster;
 }
 
 export const downloadKubelet = (api: Api): Promise<string> => mapValue(api, "kubelet-config", "kubelet");

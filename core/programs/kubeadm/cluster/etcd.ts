@@ -9,6 +9,7 @@ import { manifestOf, manifestPath } from "../files/manifests.ts";
 import { KubeadmError, type Machine, wrapped } from "../machine.ts";
 import { type Api, SYSTEM } from "./api.ts";
 import { hostTime } from "../../host-time.ts";
+import { checkStored } from "./stored-endpoints.ts";
 
 const ADVERTISED = "kubeadm.kubernetes.io/etcd.advertise-client-urls";
 const CALL_MS = 5000;
@@ -68,6 +69,7 @@ export class StackedEtcd {
       if (pods.length === 0) throw new KubeadmError("could not retrieve the list of etcd endpoints");
       return pods.flatMap(({ metadata }) => metadata.annotations?.[ADVERTISED] ?? []);
     });
+    checkStored(machine, urls);
     return new StackedEtcd(machine, plan, urls);
   }
 
@@ -119,7 +121,9 @@ export class StackedEtcd {
   }
 
   private async members(): Promise<readonly Member[]> {
-    return (await this.ask((client) => client.memberList({ linearizable: true }, within(this.machine)))).members;
+    const { members } = await this.ask((client) => client.memberList({ linearizable: true }, within(this.machine)));
+    for (const { clientURLs, peerURLs } of members) checkStored(this.machine, [...clientURLs, ...peerURLs]);
+    return members;
   }
 
   /** Of the others, where there are some: its own may be a learner, or on its way out. */

@@ -9,6 +9,7 @@ import { yamlText } from "../../kubectl/output/yaml.ts";
 import { type BootstrapToken, durationMs, NODE_TOKEN_GROUP } from "../configuration.ts";
 import { KubeadmError, type Machine } from "../machine.ts";
 import { Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";
+import { checkStored } from "./stored-endpoints.ts";
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyz0123456789";
 const CSR_ROLE = "system:certificates.k8s.io:certificatesigningrequests";
@@ -127,6 +128,7 @@ export async function discover(machine: Machine, endpoint: string, token: string
   if (data[SIGNATURE_KEY + id] !== signatureOf(kubeconfig, id, secret))
     throw new KubeadmError("failed to verify JWS signature of received cluster info object, can't trust this API Server");
   const cluster = clusterIn(kubeconfig);
+  if (cluster.server !== server) checkStored(machine, [cluster.server]);
   if (pins.length === 0) return cluster;
   if (!pins.some((pin) => pin.toLowerCase() === pinOf(cluster.ca!)))
     throw new KubeadmError(`cluster CA found in cluster-info ConfigMap is invalid: none of the public keys "${pinOf(cluster.ca!)}" are pinned`);

@@ -1,0 +1,7 @@
+/** An HTTP request that fails as one does whose connection fails, but opens none. */
+import { type ClientRequest, request } from "node:http";
+import { Duplex } from "node:stream";
+
+export function refusedRequest(error: Error): ClientRequest {
+  return request({ createConnection: () => new Duplex({ read: () => undefined, write: (_chunk, _encoding, done) => done(error) }) });
+}

@@ -1,0 +1,18 @@
+/** Endpoints that kubeadm reads from the cluster, which may have been restored from a production snapshot. */
+import type { ClusterConfiguration } from "../configuration.ts";
+import { KubeadmError, type Machine } from "../machine.ts";
+
+export function endpointsIn({ controlPlaneEndpoint = "", etcd }: ClusterConfiguration): string[] {
+  const withPort = /:\d+$/.test(controlPlaneEndpoint) ? controlPlaneEndpoint : `${controlPlaneEndpoint}:6443`;
+  return [...(controlPlaneEndpoint === "" ? [] : [`https://${withPort}`]), ...(etcd.external?.endpoints ?? [])];
+}
+
+/** Any port of a lab's host is accepted, because a load balancer listens wherever its user chose. @throws KubeadmError */
+export function checkStored({ io }: Machine, urls: readonly string[]): void {
+  const { stored } = io.addressBook;
+  for (const url of urls) {
+    const isNamedHost = stored?.isOnHost(url) === true && !/\/\/(localhost|127\.0\.0\.1|\[::1?\]|0\.0\.0\.0)[:/]/.test(url);
+    const refusal = isNamedHost ? undefined : stored?.refusal(url);
+    if (refusal !== undefined) throw new KubeadmError(refusal);
+  }
+}
