@@ -110,7 +110,7 @@ const may = {
   "programs/text": ["ground/platform", "ground/expressions", "programs"],
   "programs/grep": ["ground/platform", "ground/expressions", "programs/text", "programs"],
   "programs/sed": ["ground/platform", "ground/expressions", "programs/text", "programs"],
-  "programs/auger": ["kubernetes/schema", "programs/kubectl", "etcd/bbolt", "etcd/mvcc", "ground/proto", "ground/platform", "programs"],
+  "programs/auger": ["kubernetes/schema", "kubernetes/server", "etcd/bbolt", "etcd/mvcc", "ground/proto", "ground/platform", "programs"],
   // of the lab its words alone, as the rest of a host
   "hosts/shell": [
     "lab/contract",

@@ -64,11 +64,17 @@ export function printableKey(base64: string): string {
   return out;
 }
 
+/** A string or a number of JSON. */
+const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[-\d][-+.\deE]*/g;
+
 /** Indented JSON, or null when the text is not a JSON object or list. */
 export function prettyJson(text: string): string | null {
   if (!/^\s*[[{]/.test(text)) return null;
   try {
-    return JSON.stringify(JSON.parse(text) as unknown, null, 2);
+    JSON.parse(text);
+    // JSON.parse rounds large integers, so numbers pass through as strings: "n" marks them, "s" the real strings
+    const marked = text.replace(TOKEN, (token) => (token.startsWith('"') ? `"s${token.slice(1)}` : `"n${token}"`));
+    return JSON.stringify(JSON.parse(marked) as unknown, null, 2).replace(TOKEN, (token) => (token[1] === "n" ? token.slice(2, -1) : `"${token.slice(2)}`));
   } catch {
     // Not JSON: the caller shows it as text.
     return null;

@@ -71,3 +71,19 @@ it.each([
   ["decode", "", "no input data"],
   ["decode", "k8s:enc:aescbc:v1:key1:{", "the value is encrypted at rest (k8s:enc:aescbc:v1:key1): only the API server has the key"],
 ])("refuses %s", async (line, input, words) => expect(await said(line, input)).toBe(`Error: ${words}`));
+
+it("extracts a key as it was at a revision", async () => {
+  expect(await said(`extract -f DB -r 3 -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"one"}');
+  expect(await said(`extract -f DB -r 4 -k ${keyOf("kept")} -o json`)).toContain('"data":{"a":"second"}');
+  expect(await said(`extract -f DB -r 3 -k ${keyOf("kept")} --list-versions`)).toBe("1\n");
+  expect(await said(`extract -f DB -r 4 -k ${keyOf("gone")}`)).toContain("a: precious");
+  for (const revision of [2, 5]) expect(await said(`extract -f DB -r ${revision} -k ${keyOf("gone")}`)).toContain(`key not found at revision ${revision}`);
+});
+
+it("keeps 64-bit integers exact, and quotes what YAML 1.1 reads as a boolean", async () => {
+  const json = '{"apiVersion":"a.example.com/v1","kind":"A","metadata":{"name":"a"},"spec":{"bytes":9007199254740993,"on":"yes"}}\n';
+  const yaml = await said("decode", json);
+  expect(yaml).toContain('  bytes: 9007199254740993\n  "on": "yes"\n');
+  expect(await said("decode -o json", json)).toBe(json);
+  expect(await said("encode", yaml)).toContain('"spec":{"bytes":9007199254740993,"on":"yes"}');
+});

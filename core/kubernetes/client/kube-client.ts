@@ -12,6 +12,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { textAt } from "../server/kube-object.ts";
 import type { Access } from "./kubeconfig.ts";
+import { jsonText, jsonValue } from "../schema/json-text.ts";
 
 export const MERGE_PATCH = "application/merge-patch+json";
 /** The code of an ApiError where nobody has answered. */
@@ -86,7 +87,7 @@ export class KubeClient {
       const response = await opened.answer;
       if (response.statusCode !== 200) return;
       for await (const line of createInterface({ input: response })) {
-        const { type, object } = JSON.parse(line) as { readonly type: string; readonly object: KubeObject };
+        const { type, object } = jsonValue(line) as { readonly type: string; readonly object: KubeObject };
         if (over || type === "ERROR") return;
         onEvent(type, object);
       }
@@ -109,7 +110,7 @@ export class KubeClient {
     if (this.closed) throw new Error("context canceled");
     const { server, ca, cert, token } = this.access;
     const { hostname, host, port } = new URL(server);
-    const payload = body === undefined ? undefined : Buffer.from(JSON.stringify(body));
+    const payload = body === undefined ? undefined : Buffer.from(jsonText(body));
     const bearer = as?.token ?? token;
     const address = { host: hostname, port: Number(port || 443) };
     const sent = request({
@@ -156,7 +157,7 @@ export class KubeClient {
 /** The pages about health are text. */
 function jsonOrText(answer: string): unknown {
   try {
-    return JSON.parse(answer);
+    return jsonValue(answer);
   } catch {
     return answer;
   }

@@ -1,11 +1,13 @@
 /** What every cluster has from the first moment: system namespaces, the service "kubernetes", roles and their bindings (kubernetes pkg/controlplane). */
-import { type JsonMap, listAt, sameJson } from "../server/kube-object.ts";
+import { type JsonMap, listAt } from "../server/kube-object.ts";
 import { SYSTEM_CLASSES } from "../server/admission/pod-priority.ts";
 import { CLUSTER_BINDINGS, CLUSTER_ROLES, ROLES } from "./bootstrap-policy.ts";
 import type { Cluster } from "./cluster.ts";
 import { registerLocalApiServices } from "./local-api-services.ts";
 
 export interface ApiAddress {
+  /** roles that exist get the permissions that they lack */
+  readonly updatesRoles: boolean;
   readonly port: number;
   readonly serviceAddress: string;
   /** what extension servers need to know of ours: --client-ca-file and --requestheader-*; "" for what is not given */
@@ -25,7 +27,7 @@ export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void
   for (const name of NAMESPACES)
     if ((await cluster.read("", "namespaces", "", name, NAME)) === undefined)
       await cluster.create("", "namespaces", { apiVersion: "v1", kind: "Namespace", metadata: { name } }, NAME);
-  await bootstrapRoles(cluster);
+  await bootstrapRoles(cluster, own.updatesRoles);
   const classes = new Set((await cluster.door.list("scheduling.k8s.io", "priorityclasses", "")).map(({ metadata }) => metadata.name));
   for (const [name, facts] of Object.entries(SYSTEM_CLASSES))
     if (!classes.has(name))
@@ -58,8 +60,27 @@ export async function ensureKubernetesService(cluster: Cluster, own: ApiAddress)
   }
 }
 
+/** Whether the rules grant all that `wanted` does, however they are grouped. */
+function covers(rules: readonly unknown[], wanted: unknown, fields = ["verbs", "apiGroups", "resources", "nonResourceURLs", "resourceNames"]): boolean {
+  const [field, ...rest] = fields;
+  if (field === undefined) return rules.length > 0;
+  const values = listAt(wanted, field);
+  // no names means all names
+  const unnamed = field === "resourceNames" ? rules.filter((rule) => listAt(rule, field).length === 0) : undefined;
+  if (values.length === 0) return covers(unnamed ?? rules, wanted, rest);
+  const grants = (rule: unknown, value: unknown): boolean =>
+    listAt(rule, field).includes(value) || (unnamed?.includes(rule) ?? listAt(rule, field).includes("*"));
+  return values.every((value) =>
+    covers(
+      rules.filter((rule) => grants(rule, value)),
+      wanted,
+      rest,
+    ),
+  );
+}
+
 /** A role that is there gets the rules that it lacks, unless its annotation forbids that: an earlier release may have made it. */
-async function bootstrapRoles(cluster: Cluster): Promise<void> {
+async function bootstrapRoles(cluster: Cluster, updates: boolean): Promise<void> {
   const reconcile = async (kind: string, wanted: readonly (readonly [place: string, body: JsonMap])[]): Promise<void> => {
     const plural = `${kind.toLowerCase()}s`;
     const known = await cluster.door.list(GROUP, plural, "");
@@ -68,8 +89,8 @@ async function bootstrapRoles(cluster: Cluster): Promise<void> {
       const found = known.find(({ metadata }) => metadata.name === name && metadata.namespace === namespace);
       const metadata = { name, ...(namespace !== undefined && { namespace }), labels: LABELS, annotations: ANNOTATIONS };
       if (found === undefined) return cluster.create(GROUP, plural, { apiVersion: VERSION, kind, metadata, ...body }, NAME);
-      const lacking = listAt(body, "rules").filter((rule) => !listAt(found, "rules").some((other) => sameJson(rule, other)));
-      if (lacking.length === 0 || found.metadata.annotations?.[AUTOUPDATE] === "false") return undefined;
+      const lacking = listAt(body, "rules").filter((rule) => !covers(listAt(found, "rules"), rule));
+      if (!updates || lacking.length === 0 || found.metadata.annotations?.[AUTOUPDATE] === "false") return undefined;
       return cluster.change(GROUP, plural, found, "", NAME, (now) => ({ ...now, rules: [...listAt(now, "rules"), ...lacking] }));
     };
     await Promise.all(wanted.map(one));

@@ -10,6 +10,7 @@ import { groupVersion, type ServedType } from "../server/served-type.ts";
 import { controllerAct } from "../server/trace-act.ts";
 import type { WriteContext } from "../server/writes.ts";
 import type { Door, DoorSink, Fields, Kind } from "./door.ts";
+import { jsonText, jsonValue } from "../schema/json-text.ts";
 
 const kindOf = (type: ServedType): Kind => ({ ...type, scales: type.subresources.some(({ name }) => name === "scale") });
 const context = (manager: string): WriteContext => ({ manager, dryRun: false, fieldValidation: "Ignore", warn: () => undefined });
@@ -71,7 +72,7 @@ export class InnerDoor implements Door {
 
   create(group: string, plural: string, object: JsonMap, as: string): Promise<KubeObject> {
     // as over the wire: what is undefined is left out, and not refused
-    const body = JSON.parse(JSON.stringify(object)) as JsonMap;
+    const body = jsonValue(jsonText(object)) as JsonMap;
     return this.traced("create", group, plural, object, "", as, ({ writes }, namespace) => writes.create(namespace, body, context(as)));
   }
 

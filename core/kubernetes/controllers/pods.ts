@@ -2,6 +2,7 @@
 import type { KubeObject, OwnerReference } from "../schema/index.ts";
 import { at, isMap, type JsonMap, textAt } from "../server/kube-object.ts";
 import { isReady } from "../server/conditions.ts";
+import { jsonText } from "../schema/json-text.ts";
 
 export function ownerOf(object: KubeObject): OwnerReference {
   return {
@@ -54,7 +55,7 @@ export function dispensable(pods: readonly KubeObject[], count: number): KubeObj
 /** A hash of a template as it stands in names: FNV-1a over its JSON, in letters that make no words. */
 export function templateHash(template: unknown): string {
   let hash = 0x811c9dc5;
-  for (const byte of Buffer.from(JSON.stringify(sorted(template)))) hash = Math.imul(hash ^ byte, 0x01000193) >>> 0;
+  for (const byte of Buffer.from(jsonText(sorted(template)))) hash = Math.imul(hash ^ byte, 0x01000193) >>> 0;
   return [...String(hash)].map((digit) => "bcdfghjklm"[Number(digit)]).join("");
 }
 

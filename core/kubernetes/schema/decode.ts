@@ -7,6 +7,7 @@ import { complete } from "./read.ts";
 import type { Field, FieldType, Message, Special } from "./table/define.ts";
 import { messageNamed } from "./table/registry.ts";
 import { printMicroTime, printTime } from "./times.ts";
+import { exactInteger, jsonValue } from "./json-text.ts";
 
 type Json = Record<string, unknown>;
 
@@ -121,7 +122,7 @@ function readValue(source: Source, type: FieldType, end: number, path: string): 
       case "int32":
         return source.integer(end, path) | 0;
       case "int64":
-        return source.integer(end, path);
+        return exactInteger(BigInt.asIntN(64, source.varint(end, path)));
     }
   }
   const stop = source.span(end, path);
@@ -152,7 +153,7 @@ function readJson(source: Source, end: number, path: string): unknown {
     const at = source.position;
     const text = source.text(end, path);
     try {
-      value = text === "" ? null : JSON.parse(text);
+      value = text === "" ? null : jsonValue(text);
     } catch (error) {
       throw new DecodeError(at, "JSON", error instanceof Error ? error.message : String(error), path);
     }
@@ -276,6 +277,32 @@ function readFields(source: Source, message: Message, end: number, path: string,
     return true;
   });
   source.depth--;
+}
+
+/** One field as it is on the wire. */
+export interface WireField {
+  readonly no: number;
+  readonly wire: number;
+  /** without tag and length */
+  readonly value: Buffer;
+  readonly whole: Buffer;
+}
+
+/** The fields of a message, known or not. @throws DecodeError */
+export function wireFields(buffer: Buffer): WireField[] {
+  const source = new Source(buffer, 0);
+  const fields: WireField[] = [];
+  let start = 0;
+  eachField(source, buffer.length, "", (no, wire) => {
+    const stop = wire === 2 ? source.span(buffer.length, "") : undefined;
+    const from = source.position;
+    if (stop === undefined) source.skip(wire, buffer.length, "");
+    else source.position = stop;
+    fields.push({ no, wire, value: buffer.subarray(from, source.position), whole: buffer.subarray(start, source.position) });
+    start = source.position;
+    return true;
+  });
+  return fields;
 }
 
 /** All of `buffer` from `start` to `end` as one message. @throws DecodeError */

@@ -10,6 +10,7 @@ import { canonicalQuantity } from "./quantity.ts";
 import type { Field, FieldType, Message, Scalar, Special } from "./table/define.ts";
 import { messageNamed } from "./table/registry.ts";
 import { parseTime } from "./times.ts";
+import { isNumeric, jsonText } from "./json-text.ts";
 
 type Json = Record<string, unknown>;
 
@@ -41,12 +42,12 @@ function writeScalar(out: BackWriter, scalar: Scalar, value: unknown, path: stri
     out.varint(value ? 1 : 0);
     return 0;
   }
-  if (typeof value !== "number") throw wrong("number", value, path);
+  if (!isNumeric(value)) throw wrong("number", value, path);
   if (scalar === "double") {
-    out.double(value);
+    out.double(Number(value));
     return 1;
   }
-  if (!Number.isSafeInteger(value)) throw new DecodeError(0, scalar, String(value), path);
+  if (typeof value === "number" && !Number.isSafeInteger(value)) throw new DecodeError(0, scalar, String(value), path);
   out.varint(value);
   return 0;
 }
@@ -95,7 +96,7 @@ function writeSpecial(out: BackWriter, special: Special, value: unknown, path: s
       {
         const before = out.length;
         // controllers compare the bytes of a revision with their own
-        out.text(special === "Raw" ? goJson(value) : JSON.stringify(value));
+        out.text(special === "Raw" ? goJson(value) : jsonText(value));
         out.close(1, before);
       }
       return;

@@ -5,6 +5,7 @@
 import { byBytes } from "./encode.ts";
 import { isObject } from "./read.ts";
 import type { ListSchema, Schema } from "./schema.ts";
+import { isNumeric, jsonText, jsonValue } from "./json-text.ts";
 
 type Json = Record<string, unknown>;
 
@@ -44,7 +45,7 @@ export function stepsOf(path: string): string[] {
 
 /** Canonical JSON: keys sorted, as structured-merge-diff writes them. */
 function canonical(value: unknown): string {
-  if (!isObject(value)) return JSON.stringify(value);
+  if (!isObject(value)) return jsonText(value);
   const parts = Object.keys(value).sort(byBytes);
   return `{${parts.map((key) => `${JSON.stringify(key)}:${canonical(value[key])}`).join(",")}}`;
 }
@@ -140,11 +141,11 @@ export function toFieldsV1(set: FieldSet): Json {
 /** By bytes; but elements by the values of their keys, so that port 80 comes before 443. */
 function byStep(a: string, b: string): number {
   if (!a.startsWith("k:") || !b.startsWith("k:")) return byBytes(a, b);
-  const [ours, theirs] = [a, b].map((step) => Object.entries(JSON.parse(step.slice(2)) as Json).flat()) as [unknown[], unknown[]];
+  const [ours, theirs] = [a, b].map((step) => Object.entries(jsonValue(step.slice(2)) as Json).flat()) as [unknown[], unknown[]];
   const at = ours.findIndex((one, index) => one !== theirs[index]);
   const [x, y] = [ours[at], theirs[at]];
   if (x === undefined || y === undefined) return ours.length - theirs.length;
-  return typeof x === "number" && typeof y === "number" ? x - y : byBytes(String(x), String(y));
+  return isNumeric(x) && isNumeric(y) ? Number(x > y) - Number(x < y) : byBytes(String(x), String(y));
 }
 
 /** As conflicts are listed: on each level what ends there, then what lies below it. */
@@ -181,10 +182,10 @@ export function printPath(path: string): string {
   return stepsOf(path)
     .map((step) => {
       if (step.startsWith("f:")) return `.${step.slice(2)}`;
-      const value: unknown = JSON.parse(step.slice(2));
-      if (step.startsWith("v:")) return `[=${JSON.stringify(value)}]`;
+      const value: unknown = jsonValue(step.slice(2));
+      if (step.startsWith("v:")) return `[=${jsonText(value)}]`;
       const keys = Object.entries(value as Json);
-      return `[${keys.map(([key, one]) => `${key}=${JSON.stringify(one)}`).join(",")}]`;
+      return `[${keys.map(([key, one]) => `${key}=${jsonText(one)}`).join(",")}]`;
     })
     .join("");
 }

@@ -6,6 +6,7 @@
 import { BackWriter } from "./back-writer.ts";
 import type { Json } from "./openapi-definitions.ts";
 import { isObject } from "./read.ts";
+import { jsonText } from "./json-text.ts";
 
 type Body = (out: BackWriter) => void;
 
@@ -46,7 +47,7 @@ function double(out: BackWriter, no: number, value: unknown): void {
 /** Any{yaml} */
 function any(out: BackWriter, no: number, value: unknown): void {
   if (value === undefined) return;
-  message(out, no, (inner) => text(inner, 2, `${JSON.stringify(value)}\n`));
+  message(out, no, (inner) => text(inner, 2, `${jsonText(value)}\n`));
 }
 
 /** The pairs of an object as messages {name = 1, value = 2}, in order. */

@@ -1,5 +1,6 @@
 /** JSON values as Go prints them: for errors that carry what they are about, and where bytes count. */
 import { isObject } from "./read.ts";
+import { jsonText } from "./json-text.ts";
 
 /** With %v: `map[a:1 b:[x y]]` */
 export function goText(value: unknown): string {
@@ -22,7 +23,7 @@ export function goSource(value: unknown): string {
       .sort()
       .map((key) => `${JSON.stringify(key)}:${goSource(value[key])}`)
       .join(", ")}}`;
-  return JSON.stringify(value);
+  return jsonText(value);
 }
 
 /** With %#v: `[]byte{0x2d, 0xa}` */
@@ -30,6 +31,6 @@ export const goBytes = (bytes: Uint8Array): string => `[]byte{${Array.from(bytes
 
 /** As Go's encoding/json writes it: `<`, `>` and `&` escaped. */
 export function goJson(value: unknown, indent = ""): string {
-  const text = indent === "" ? JSON.stringify(value) : JSON.stringify(value, undefined, indent);
+  const text = jsonText(value, indent);
   return text.replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

@@ -8,6 +8,7 @@ import { encodeSwagger } from "./gnostic.ts";
 import type { KubeObject } from "./object.ts";
 import { apiVersionOf, customKinds, Definitions, messageNameOf, type Gvk, type Json } from "./openapi-definitions.ts";
 import { RESOURCES } from "./resources.ts";
+import { jsonText } from "./json-text.ts";
 
 interface Served extends Gvk {
   readonly plural: string;
@@ -150,7 +151,7 @@ export function openapiV3Index(crds: readonly KubeObject[]): Json {
   const paths: Json = {};
   for (const root of [...roots].sort()) {
     const document = openapiV3(root, crds);
-    const hash = createHash("sha256").update(JSON.stringify(document)).digest("hex").toUpperCase();
+    const hash = createHash("sha256").update(jsonText(document)).digest("hex").toUpperCase();
     paths[root] = { serverRelativeURL: `/openapi/v3/${root}?hash=${hash}` };
   }
   return { paths };

@@ -2,6 +2,7 @@
  * Resource quantities (`500m`, `1.5Gi`, `2e3`) in canonical form, as Kubernetes' resource.Quantity prints them: no precision lost down
  * to nano, no fraction, the largest suffix that fits. Kept as BigInt nanos.
  */
+import { isNumeric } from "./json-text.ts";
 
 const BINARY: readonly string[] = ["", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"];
 const DECIMAL: readonly string[] = ["n", "u", "m", "", "k", "M", "G", "T", "P", "E"];
@@ -69,7 +70,7 @@ export function printQuantity({ nanos, format }: Quantity): string {
 
 /** Canonical text of a quantity; numbers are read as their decimal text. undefined if it is none. */
 export function canonicalQuantity(value: unknown): string | undefined {
-  if (typeof value !== "string" && typeof value !== "number") return undefined;
+  if (typeof value !== "string" && !isNumeric(value)) return undefined;
   const parsed = parseQuantity(String(value).trim());
   return parsed === undefined ? undefined : printQuantity(parsed);
 }

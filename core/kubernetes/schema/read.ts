@@ -8,6 +8,7 @@ import { canonicalQuantity } from "./quantity.ts";
 import type { Field, FieldType, Message, Scalar, Special } from "./table/define.ts";
 import { messageNamed } from "./table/registry.ts";
 import { parseTime, printMicroTime, printTime } from "./times.ts";
+import { exactInteger, isNumeric, jsonText } from "./json-text.ts";
 
 type Json = Record<string, unknown>;
 
@@ -98,7 +99,7 @@ function schemaType(type: FieldType): string {
 }
 
 function jsonType(value: unknown): string {
-  return Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : typeof value;
+  return Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : isNumeric(value) ? "number" : typeof value;
 }
 
 /** Whole objects also where they stand in others, as a stateful set's claims do. */
@@ -159,12 +160,13 @@ class Reading {
       if (typeof value !== "boolean") throw this.wrong(owner, type, value, path);
       return value;
     }
-    if (typeof value !== "number") throw this.wrong(owner, type, value, path);
+    if (!isNumeric(value)) throw this.wrong(owner, type, value, path);
+    if (scalar === "double") return Number(value);
     const bound = scalar === "int32" ? 2 ** 31 : 2 ** 63;
-    if (scalar !== "double" && (!Number.isInteger(value) || value >= bound || value < -bound)) {
+    if (!Number.isInteger(Number(value)) || value >= bound || value < -bound) {
       throw new ShapeError(`json: cannot unmarshal number ${value} into Go struct field ${owner}.${path.replace(/\[\d+\]/g, "")} of type ${scalar}`);
     }
-    return value;
+    return Number.isSafeInteger(value) ? value : exactInteger(BigInt(value));
   }
 
   private special(special: Special, value: unknown, path: string): unknown {
@@ -186,7 +188,7 @@ class Reading {
         const instant = typeof value === "string" ? parseTime(value) : undefined;
         if (instant === undefined) {
           const layout = special === "Time" ? "2006-01-02T15:04:05Z07:00" : "2006-01-02T15:04:05.000000Z07:00";
-          throw new ShapeError(`parsing time ${JSON.stringify(value)} as "${layout}": cannot parse it (${path})`);
+          throw new ShapeError(`parsing time ${jsonText(value)} as "${layout}": cannot parse it (${path})`);
         }
         return special === "Time" ? printTime(instant.seconds) : printMicroTime(instant);
       }

@@ -7,8 +7,10 @@ import { decodeMessage } from "./decode.ts";
 import { encodeMessage } from "./encode.ts";
 import { DecodeError, type KubeObject } from "./object.ts";
 import { isObject } from "./read.ts";
-import { define } from "./table/define.ts";
+import { define, type Message } from "./table/define.ts";
 import { messageOf } from "./table/registry.ts";
+import { jsonText, jsonValue } from "./json-text.ts";
+import { unknownIn, withUnknown } from "./unknown-fields.ts";
 
 const MAGIC = Buffer.from("k8s\0");
 
@@ -38,12 +40,16 @@ export function encodeProtobuf(object: Record<string, unknown>): Buffer {
   const apiVersion = String(object["apiVersion"] ?? "");
   const kind = String(object["kind"] ?? "");
   const message = messageOf(apiVersion, kind);
-  if (message === undefined || typeMeta === undefined) throw new DecodeError(0, "a built-in type", `${apiVersion} ${kind}`);
+  if (message === undefined) throw new DecodeError(0, "a built-in type", `${apiVersion} ${kind}`);
+  return inEnvelope(apiVersion, kind, encodeMessage(message, object));
+}
+
+function inEnvelope(apiVersion: string, kind: string, raw: Buffer): Buffer {
   const out = new BackWriter();
   field(out, 4, Buffer.alloc(0));
   field(out, 3, Buffer.alloc(0));
-  field(out, 2, encodeMessage(message, object));
-  field(out, 1, encodeMessage(typeMeta, { apiVersion, kind }));
+  field(out, 2, raw);
+  field(out, 1, encodeMessage(typeMeta!, { apiVersion, kind }));
   out.raw(MAGIC);
   return out.finish();
 }
@@ -134,7 +140,29 @@ export function encodeStored(object: KubeObject): Buffer {
   const stored = { ...object, metadata };
   // Kubernetes' aggregator has a store of its own making, which writes JSON
   if (messageOf(object.apiVersion, object.kind) !== undefined && object.kind !== "APIService") return encodeProtobuf(stored);
-  return Buffer.from(`${JSON.stringify(stored)}\n`);
+  return Buffer.from(`${jsonText(stored)}\n`);
+}
+
+/** The message in a stored value; undefined for JSON, and for kinds that are not built in. */
+function opened(value: Buffer): (Envelope & { readonly message: Message; readonly raw: Buffer }) | undefined {
+  if (!value.subarray(0, MAGIC.length).equals(MAGIC)) return undefined;
+  const envelope = openEnvelope(value);
+  const message = messageOf(envelope.apiVersion, envelope.kind);
+  return message && { ...envelope, message, raw: value.subarray(envelope.start, envelope.end) };
+}
+
+/** The fields of a stored value that `decodeStored` leaves out, by path and number. @throws DecodeError */
+export function unknownFields(value: Buffer): string[] {
+  const found = opened(value);
+  return found === undefined ? [] : [...new Set(unknownIn(found.message, found.raw))];
+}
+
+/** The value to store in place of `stored`: `written`, with the fields that `decodeStored` left out. @throws DecodeError */
+export function keepUnknownFields(stored: Buffer, written: Buffer): Buffer {
+  const [before, after] = [opened(stored), opened(written)];
+  if (before === undefined || after === undefined || before.message !== after.message) return written;
+  const raw = withUnknown(after.message, before.raw, after.raw);
+  return raw === after.raw ? written : inEnvelope(after.apiVersion, after.kind, raw);
 }
 
 /** Either form that a value under /registry may have. @throws DecodeError */
@@ -142,7 +170,7 @@ export function decodeStored(value: Buffer): KubeObject {
   if (value[0] !== 0x7b) return decodeProtobuf(value);
   let parsed: unknown;
   try {
-    parsed = JSON.parse(value.toString("utf8"));
+    parsed = jsonValue(value.toString("utf8"));
   } catch (error) {
     throw new DecodeError(0, "JSON", error instanceof Error ? error.message : String(error));
   }

@@ -8,6 +8,7 @@ import { goText } from "./go-text.ts";
 import { PatchError } from "./object.ts";
 import { isObject } from "./read.ts";
 import { schemaOf, type Schema } from "./schema.ts";
+import { jsonText } from "./json-text.ts";
 
 type Json = Record<string, unknown>;
 
@@ -92,7 +93,7 @@ function mergeList(list: readonly unknown[], patch: readonly unknown[], key: str
   for (const one of patch) {
     if (!isObject(one)) throw new PatchError(`expected objects in a list that is merged by ${JSON.stringify(key)}`);
     const value = one[key];
-    if (value === undefined) throw new PatchError(`map: ${JSON.stringify(one)} does not contain declared merge key: ${key}`);
+    if (value === undefined) throw new PatchError(`map: ${jsonText(one)} does not contain declared merge key: ${key}`);
     const same = (there: unknown): boolean => isObject(there) && there[key] === value;
     if (one[DIRECTIVE] === "delete") {
       result = result.filter((there) => !same(there));
@@ -123,7 +124,7 @@ function sort(list: readonly unknown[], live: readonly unknown[], patch: readonl
   const wanted = (Array.isArray(order) ? order : named).map(idOf);
   const rank = (one: unknown): number => wanted.indexOf(idOf(one));
   if (named.some((one) => rank(one) < 0)) {
-    throw new PatchError(`The order in patch list:\n${JSON.stringify(patch)}\n doesn't match ${ORDER} list:\n${JSON.stringify(order)}\n`);
+    throw new PatchError(`The order in patch list:\n${JSON.stringify(patch)}\n doesn't match ${ORDER} list:\n${jsonText(order)}\n`);
   }
   const ids = live.map(idOf);
   const place = (one: unknown): number => ids.indexOf(idOf(one));

@@ -14,6 +14,8 @@ import { accepted, type Accepts, PROTOBUF } from "./request.ts";
 import { groupVersion, type ServedType } from "./served-type.ts";
 import { type TableForm, tableOf } from "./table.ts";
 import { warningValues } from "./warnings/header.ts";
+import { jsonText } from "../schema/json-text.ts";
+import { yamlText } from "../schema/yaml-text.ts";
 
 /** How the events of a watch are written. */
 export interface WatchForm {
@@ -81,7 +83,7 @@ export class Answers {
     };
     if (form.encoding === "protobuf")
       return { content: `${PROTOBUF};stream=watch`, frame: (kind, object) => this.kinds.encodeWatchEvent(kind, shape(kind, object)) };
-    return { content: "application/json", frame: (kind, object) => `${JSON.stringify({ type: kind, object: shape(kind, object) })}\n` };
+    return { content: "application/json", frame: (kind, object) => `${jsonText({ type: kind, object: shape(kind, object) })}\n` };
   }
 
   /**
@@ -128,7 +130,7 @@ export class Answers {
   ): Promise<void> {
     let bytes: Buffer;
     if (encoding === "protobuf") bytes = this.kinds.encodeProtobuf(body as JsonMap);
-    else if (encoding === "yaml") bytes = Buffer.from((await import("yaml")).stringify(body));
+    else if (encoding === "yaml") bytes = Buffer.from(yamlText(body));
     else bytes = jsonBytes(body, isForPerson(response.req));
     send(response, code, content, bytes, headers);
   }
@@ -160,7 +162,7 @@ export function sendIndented(response: ServerResponse, body: unknown): void {
   send(response, 200, "application/json", jsonBytes(body, true));
 }
 
-const jsonBytes = (body: unknown, isIndented: boolean): Buffer => Buffer.from(isIndented ? JSON.stringify(body, undefined, 2) : `${JSON.stringify(body)}\n`);
+const jsonBytes = (body: unknown, isIndented: boolean): Buffer => Buffer.from(isIndented ? jsonText(body, 2) : `${jsonText(body)}\n`);
 
 /** By `?pretty`, or else by the program that asks (apiserver pkg/endpoints/handlers/negotiation, isPrettyPrint). */
 function isForPerson({ url = "", headers }: IncomingMessage): boolean {

@@ -5,6 +5,7 @@
 import type { User } from "./identity.ts";
 import { isMap, type JsonMap, listAt, microTimeText, textAt } from "./kube-object.ts";
 import type { RequestInfo } from "./request.ts";
+import { jsonText } from "../schema/json-text.ts";
 
 /** The policy file is no good. */
 export class AuditPolicyError extends Error {
@@ -124,7 +125,7 @@ export class Audit {
       stageTimestamp: microTimeText(now),
       ...(decision === "" ? {} : { annotations: { "authorization.k8s.io/decision": decision, "authorization.k8s.io/reason": "" } }),
     };
-    this.write(`${JSON.stringify(event)}\n`);
+    this.write(`${jsonText(event)}\n`);
   }
 }
 

@@ -9,6 +9,7 @@ import type { Kinds } from "./kinds.ts";
 import { isMap, type JsonMap } from "./kube-object.ts";
 import { PROTOBUF } from "./request.ts";
 import type { ServedType } from "./served-type.ts";
+import { isNumeric, jsonValue } from "../schema/json-text.ts";
 
 const LIMIT = 3 * 1024 * 1024;
 const SUMMARY = 30;
@@ -59,7 +60,7 @@ function faultOf(text: string): string {
 /** @param refuse says what the fault means where it is. @throws what `refuse` throws */
 function jsonOf(text: string, refuse: (fault: string) => never): unknown {
   try {
-    return JSON.parse(text) as unknown;
+    return jsonValue(text);
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     return refuse(faultOf(text));
@@ -68,7 +69,7 @@ function jsonOf(text: string, refuse: (fault: string) => never): unknown {
 
 function goKind(value: unknown): string {
   if (value === null) return "null";
-  return Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : typeof value;
+  return Array.isArray(value) ? "array" : typeof value === "boolean" ? "bool" : isNumeric(value) ? "number" : typeof value;
 }
 
 function summaryOf(body: Buffer): string {
@@ -116,11 +117,11 @@ export async function parseObject(
 }
 
 async function yamlOf(body: Buffer, refuse: (fault: string) => never): Promise<unknown> {
-  const [{ parseDocument }, { yamlValue }] = await Promise.all([import("yaml"), import("../../ground/platform/yaml-value.ts")]);
+  const [{ parseDocument }, { KUBERNETES_YAML, objectValue }] = await Promise.all([import("yaml"), import("./yaml-object.ts")]);
   const unconverted = (words: string): never => refuse(`error converting YAML to JSON: ${words}`);
-  const document = parseDocument(body.toString("utf8"));
+  const document = parseDocument(body.toString("utf8"), KUBERNETES_YAML);
   const [error] = document.errors;
-  if (error === undefined) return yamlValue(document, unconverted);
+  if (error === undefined) return objectValue(document, unconverted);
   const line = error.linePos?.[0].line;
   return unconverted(`yaml: ${line === undefined ? "" : `line ${line}: `}${error.message.split(" at line")[0]!}`);
 }

@@ -2,6 +2,7 @@
 import { age } from "../schema/durations.ts";
 import { isMap, type JsonMap } from "./kube-object.ts";
 import { AGE, type Column } from "./columns.ts";
+import { jsonText } from "../schema/json-text.ts";
 
 /** `.spec.names[0].kind` and `.metadata.labels['a\.b/c']`: no filters, no wildcards. undefined where nothing stands there */
 function find(object: unknown, path: string): unknown {
@@ -31,7 +32,7 @@ export function customColumns(columns: readonly JsonMap[]): readonly Column[] {
         const value = find(object, path);
         if (value === undefined) return type === "date" ? "<unknown>" : "";
         if (type === "date") return age(String(value), now);
-        return typeof value === "object" ? JSON.stringify(value) : type === "string" ? String(value) : value;
+        return typeof value === "object" ? jsonText(value) : type === "string" ? String(value) : value;
       },
     };
   });

@@ -30,7 +30,18 @@ function groups(types: readonly GroupVersion[]): Map<string, GroupVersion[]> {
   return found;
 }
 
-const versionsOf = (types: readonly GroupVersion[]): string[] => [...new Set(types.map(({ version }) => version))];
+/** GA before beta before alpha, then the higher numbers; names of another form come last (apimachinery pkg/version). */
+function byPriority(a: string, b: string): number {
+  const rank = (version: string): number[] => {
+    const [, major, level = "", minor = 0] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? [];
+    return major === undefined ? [-1, 0, 0] : [["alpha", "beta", ""].indexOf(level), Number(major), Number(minor)];
+  };
+  const [left, right] = [rank(a), rank(b)];
+  return right.map((one, index) => one - left[index]!).find((difference) => difference !== 0) ?? (a < b ? -1 : 1);
+}
+
+/** The preferred one first. */
+const versionsOf = (types: readonly GroupVersion[]): string[] => [...new Set(types.map(({ version }) => version))].sort(byPriority);
 
 function apiGroup(name: string, types: readonly GroupVersion[]): JsonMap {
   const versions = versionsOf(types).map((version) => ({ groupVersion: groupVersion({ group: name, version }), version }));

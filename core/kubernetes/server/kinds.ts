@@ -16,6 +16,8 @@ export interface Kinds {
   encodeStored(object: KubeObject): Buffer;
   /** @throws Error where the bytes are no object */
   decodeStored(value: Buffer): KubeObject;
+  /** `written`, with the fields of `stored` that the schema lacks */
+  keepUnknownFields(stored: Buffer, written: Buffer): Buffer;
   /** The body of `application/vnd.kubernetes.protobuf`. */
   decodeProtobuf(body: Buffer): KubeObject;
   /** An object or a list of a built-in type as such a body. @throws Error */

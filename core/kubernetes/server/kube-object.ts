@@ -1,4 +1,5 @@
 /** Reading and comparing objects of the API, which are plain JSON, by paths that may lead nowhere. */
+import { isNumeric } from "../schema/json-text.ts";
 
 export type JsonMap = Record<string, unknown>;
 
@@ -36,12 +37,12 @@ export function listAt(value: unknown, path: string): readonly unknown[] {
 
 export function textAt(value: unknown, path: string): string {
   const found = at(value, path);
-  return typeof found === "string" || typeof found === "number" || typeof found === "boolean" ? String(found) : "";
+  return typeof found === "string" || isNumeric(found) || typeof found === "boolean" ? String(found) : "";
 }
 
 export function numberAt(value: unknown, path: string, otherwise: number): number {
   const found = at(value, path);
-  return typeof found === "number" ? found : otherwise;
+  return isNumeric(found) ? Number(found) : otherwise;
 }
 
 /** RFC 3339 with whole seconds, as metav1.Time is written. */

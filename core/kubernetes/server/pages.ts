@@ -11,6 +11,7 @@ import type { Kinds } from "./kinds.ts";
 import type { JsonMap } from "./kube-object.ts";
 import { accepted } from "./request.ts";
 import type { ServiceAccountTokens } from "./service-account-tokens.ts";
+import { jsonText } from "../schema/json-text.ts";
 
 export interface PagesOptions {
   readonly api: Api;
@@ -122,7 +123,7 @@ export class Pages {
     const accept = call.request.headers.accept ?? "";
     const json = accept.includes("application/json") && !accept.includes(PROTOBUF_SCHEMA);
     const make = (): Buffer => {
-      if (json) return Buffer.from(JSON.stringify(kinds.openapiV2Json(api.definitions)));
+      if (json) return Buffer.from(jsonText(kinds.openapiV2Json(api.definitions)));
       let bytes = this.second?.revision === api.revision ? this.second.bytes.deref() : undefined;
       if (bytes === undefined) {
         bytes = kinds.openapiV2(api.definitions);
@@ -147,7 +148,7 @@ export class Pages {
       () => {
         const document = kinds.openapiV3(path, api.definitions);
         if (document === undefined) throw noSuchResource();
-        return Buffer.from(JSON.stringify(document));
+        return Buffer.from(jsonText(document));
       },
       call.query.has("hash"),
     );

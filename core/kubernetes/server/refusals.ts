@@ -7,6 +7,7 @@ import { ApiError, badRequest, invalid } from "./api-error.ts";
 import type { ApplyConflict } from "./kinds.ts";
 import type { JsonMap } from "./kube-object.ts";
 import { BUILT_IN, groupVersion, type ServedType } from "./served-type.ts";
+import { jsonText } from "../schema/json-text.ts";
 
 const EXTENSIONS = "apiextensions.k8s.io";
 
@@ -33,7 +34,7 @@ export function otherType(type: ServedType, { apiVersion = "", kind = "", metada
 /** A patch whose outcome is no object of the type. */
 export function badOutcome(outcome: JsonMap, why: string): ApiError {
   const sorted = Object.fromEntries(Object.entries(outcome).sort(([a], [b]) => (a < b ? -1 : 1)));
-  const message = `Invalid value: ${JSON.stringify(JSON.stringify(sorted))}: ${why}`;
+  const message = `Invalid value: ${JSON.stringify(jsonText(sorted))}: ${why}`;
   return invalid({ group: "", plural: "", kind: "" }, "", [{ reason: "FieldValueInvalid", message, field: "patch" }]);
 }
 

@@ -42,7 +42,7 @@ export interface ResourceStoreOptions {
   readonly type: ServedType;
   /** --etcd-prefix */
   readonly root: string;
-  readonly kinds: Pick<Kinds, "encodeStored" | "decodeStored">;
+  readonly kinds: Pick<Kinds, "encodeStored" | "decodeStored" | "keepUnknownFields">;
   readonly transformer: Transformer;
   /** how long an object lives, s; 0: for ever */
   readonly ttl: number;
@@ -60,6 +60,8 @@ export class ResourceStore {
   readonly prefix: string;
   /** objects that were read from values which would be sealed otherwise today */
   private readonly stale = new WeakSet<KubeObject>();
+  /** the stored values of objects that were read singly, for the write that may follow */
+  private readonly values = new WeakMap<KubeObject, Buffer>();
 
   constructor(private readonly options: ResourceStoreOptions) {
     this.type = options.type;
@@ -77,7 +79,7 @@ export class ResourceStore {
 
   async get(namespace: string, name: string): Promise<KubeObject | undefined> {
     const { found } = await this.ask("get", this.options.store.get(this.keyOf(namespace, name)));
-    return found === undefined ? undefined : this.object(found);
+    return found === undefined ? undefined : this.single(found);
   }
 
   /** etcd's current revision, by a linearizable read that returns no object. */
@@ -126,7 +128,7 @@ export class ResourceStore {
    */
   async update(namespace: string, name: string, modify: Modify, known?: KubeObject): Promise<KubeObject> {
     const key = this.keyOf(namespace, name);
-    let current = known;
+    let current = known !== undefined && this.values.has(known) ? known : undefined;
     let fresh = false;
     for (let attempt = 0; attempt < RETRIES; attempt++) {
       if (current === undefined) {
@@ -153,9 +155,10 @@ export class ResourceStore {
         }
         if (!this.isStale(current)) return current;
       }
-      const written = await this.ask("update", this.options.store.put(key, revision, this.options.transformer.seal(bytes, key), this.options.ttl));
+      const whole = this.options.kinds.keepUnknownFields(this.options.transformer.open(this.values.get(current)!, key), bytes);
+      const written = await this.ask("update", this.options.store.put(key, revision, this.options.transformer.seal(whole, key), this.options.ttl));
       if (written.done) return this.decode(bytes, written.revision);
-      current = written.current === undefined ? undefined : this.object(written.current);
+      current = written.current === undefined ? undefined : this.single(written.current);
       fresh = true;
       if (current === undefined) throw notFound(this.type, name);
     }
@@ -221,6 +224,12 @@ export class ResourceStore {
   private decode(bytes: Buffer, revision: number): KubeObject {
     const stored = this.options.kinds.decodeStored(bytes);
     return withRevision(this.type.form?.fromStored(stored) ?? stored, revision);
+  }
+
+  private single(found: KeyValue): KubeObject {
+    const object = this.object(found);
+    this.values.set(object, found.value);
+    return object;
   }
 
   /** @param inList only a list's error names the key that cannot be decrypted */

@@ -4,6 +4,7 @@ import { invalid } from "./api-error.ts";
 import { at, isMap, type JsonMap, numberAt } from "./kube-object.ts";
 import { labelSelectorText, ownPods } from "./selectors.ts";
 import { part } from "./strategies.ts";
+import { jsonText } from "../schema/json-text.ts";
 
 export function scaleOf(object: KubeObject): KubeObject {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = object.metadata;
@@ -30,7 +31,7 @@ export function scaled(object: KubeObject, scale: JsonMap): KubeObject {
     throw invalid({ group: "autoscaling", plural: "", kind: "Scale" }, object.metadata.name!, [
       {
         reason: "FieldValueInvalid",
-        message: `Invalid value: ${JSON.stringify(replicas ?? null)}: must be greater than or equal to 0`,
+        message: `Invalid value: ${jsonText(replicas ?? null)}: must be greater than or equal to 0`,
         field: "spec.replicas",
       },
     ]);

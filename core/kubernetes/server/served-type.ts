@@ -14,6 +14,8 @@ export interface ServedType extends ResourceType {
   readonly schema?: KindSchema;
   /** additionalPrinterColumns of a custom resource */
   readonly columns?: readonly JsonMap[];
+  /** selectableFields of a custom resource, as in "spec.color" */
+  readonly selectable?: readonly string[];
   /** where it is stored in another form than it is served in */
   readonly form?: StoredForm;
 }
@@ -48,17 +50,29 @@ export function isEvent(type: Pick<Subject, "group" | "plural">): boolean {
 const STORED = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
 const CHANGE = ["get", "patch", "update"];
 
+/** Conversion None: only the apiVersion changes. */
+function versionForm(served: string, stored: string): StoredForm {
+  return { toStored: (object) => ({ ...object, apiVersion: stored }), fromStored: (object) => ({ ...object, apiVersion: served }) };
+}
+
 /** What a CustomResourceDefinition that is established serves, one for each version; all versions have the same fields (conversion None). */
 export function customTypes(crd: KubeObject, kinds: Pick<Kinds, "schemaOfCrd">): ServedType[] {
   const group = textAt(crd, "spec.group");
   const plural = textAt(crd, "spec.names.plural");
   const kind = textAt(crd, "spec.names.kind");
+  const storage = textAt(
+    listAt(crd, "spec.versions").find((version) => at(version, "storage") === true),
+    "name",
+  );
+  // conversion webhooks are never called: such objects keep the version in which they were written, and say so
+  const convertsByName = textAt(crd, "spec.conversion.strategy") !== "Webhook" && storage !== "";
   return listAt(crd, "spec.versions")
     .filter((version): version is JsonMap => isMap(version) && version["served"] === true)
     .map((version) => {
       const subresources: Subresource[] = [];
       if (isMap(at(version, "subresources.scale"))) subresources.push({ name: "scale", group: "autoscaling", version: "v1", kind: "Scale", verbs: CHANGE });
       if (isMap(at(version, "subresources.status"))) subresources.push({ name: "status", kind, verbs: CHANGE });
+      const form = convertsByName ? versionForm(`${group}/${String(version["name"])}`, `${group}/${storage}`) : undefined;
       const openapi = at(version, "schema.openAPIV3Schema");
       return {
         group,
@@ -74,8 +88,10 @@ export function customTypes(crd: KubeObject, kinds: Pick<Kinds, "schemaOfCrd">):
         verbs: STORED,
         subresources,
         custom: true,
+        ...(form !== undefined && { form }),
         schema: kinds.schemaOfCrd(isMap(openapi) ? openapi : undefined),
         columns: listAt(version, "additionalPrinterColumns").filter(isMap),
+        selectable: listAt(version, "selectableFields").map((field) => textAt(field, "jsonPath").replace(/^\./, "")),
       };
     });
 }
@@ -109,5 +125,5 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export function fieldsOf(type: ServedType): readonly string[] {
-  return FIELDS[typeName(type)] ?? [];
+  return type.selectable ?? FIELDS[typeName(type)] ?? [];
 }

@@ -14,6 +14,7 @@ import type { KubeletDoor, KubeletPlace } from "./kubelet-door.ts";
 import { isPretended, podLog } from "./pod-log.ts";
 import { scaled, scaleOf } from "./scale.ts";
 import { type ServiceAccountTokens, tokensOrNone } from "./service-account-tokens.ts";
+import { jsonText, jsonValue } from "../schema/json-text.ts";
 
 export interface SubresourcesOptions {
   readonly api: Api;
@@ -143,7 +144,7 @@ export class Subresources {
     const patch = await parsePatch(await readBody(call.request), kind);
     const isList = kind === "application/json-patch+json";
     const change = (current: KubeObject): KubeObject => {
-      const scale = JSON.parse(JSON.stringify(scaleOf(current))) as unknown;
+      const scale = jsonValue(jsonText(scaleOf(current)));
       return scaled(current, (isList ? kinds.jsonPatch(scale, patch as unknown[]) : kinds.jsonMerge(scale, patch)) as JsonMap);
     };
     return scaleOf(await writes.change(namespace, name, "scale", context, change));

@@ -65,21 +65,15 @@ export function readObject(kv: KeyValue, places: Places, decode: (typeof Schema)
   };
 }
 
-/** @param stringify of YAML */
-export function detailOf(
-  { summary, object }: Read,
-  value: Buffer,
-  schema: Pick<typeof Schema, "RESOURCES">,
-  stringify: (value: unknown) => string,
-): ObjectDetail {
+export function detailOf({ summary, object }: Read, value: Buffer, schema: Pick<typeof Schema, "RESOURCES" | "unknownFields" | "yamlText">): ObjectDetail {
   const bytes = value.subarray(0, VALUE_BYTES_MAX).toString("base64");
   if (object === undefined) return { ...summary, yaml: "", managed: "", value: bytes, owners: [] };
-  const { apiVersion, kind, metadata: whole, ...rest } = object;
-  const { managedFields, ...metadata } = whole;
+  const { managedFields, ...metadata } = object.metadata;
+  const unknown = schema.unknownFields(value).map((field) => `# not shown, because the lab's schema lacks it: protobuf field ${field}\n`);
   return {
     ...summary,
-    yaml: stringify({ apiVersion, kind, metadata, ...rest }),
-    managed: managedFields === undefined ? "" : stringify(managedFields),
+    yaml: unknown.join("") + schema.yamlText({ ...object, metadata }),
+    managed: managedFields === undefined ? "" : schema.yamlText(managedFields),
     value: bytes,
     owners: (metadata.ownerReferences ?? []).map((owner) => ownerName(owner, metadata.namespace ?? "", schema)),
   };

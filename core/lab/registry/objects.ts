@@ -86,8 +86,7 @@ export class Objects {
     const [kv] = answer.kvs;
     const at = answer.header?.revision ?? 0;
     if (kv === undefined) return { found: null, revision: at };
-    const { stringify } = await import("yaml");
-    return { found: detailOf(readObject(kv, places, schema.decodeStored), kv.value, schema, stringify), revision: at };
+    return { found: detailOf(readObject(kv, places, schema.decodeStored), kv.value, schema), revision: at };
   }
 
   private range(request: Partial<RangeRequest>): Promise<RangeResponse> {

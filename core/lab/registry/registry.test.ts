@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { encodeStored, decodeStored, RESOURCES } from "../../kubernetes/schema/index.ts";
+import { encodeStored, decodeStored, RESOURCES, unknownFields, yamlText } from "../../kubernetes/schema/index.ts";
 import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import type { EtcdOperation, RequestFact, StreamFact } from "../../ground/probe/apiserver-channel.ts";
 import { commandsOf } from "../contract/kube-commands.ts";
@@ -107,11 +107,16 @@ describe("values of /registry", () => {
       form: "protobuf",
       problem: "",
     });
-    const { stringify } = await import("yaml");
-    const detail = detailOf(one, value, { RESOURCES }, stringify);
+    const detail = detailOf(one, value, { RESOURCES, unknownFields, yamlText });
     expect(detail.yaml).toContain('x: "1"');
     expect(detail.yaml).not.toContain("managedFields");
     expect(detail.managed).toContain("manager: kubectl");
+  });
+
+  it("is shown as YAML that means the same to kubectl", () => {
+    const value = Buffer.from('{"apiVersion":"a.example.com/v1","kind":"A","metadata":{"name":"a"},"spec":{"bytes":9007199254740993,"on":"yes"}}');
+    const read = readObject(KeyValue.create({ key: Buffer.from("/registry/a.example.com/as/a"), value }), places, decodeStored);
+    expect(detailOf(read, value, { RESOURCES, unknownFields, yamlText }).yaml).toContain('  bytes: 9007199254740993\n  "on": "yes"\n');
   });
 
   it("are JSON where a CustomResourceDefinition made the kind", () => {

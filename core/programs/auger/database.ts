@@ -13,19 +13,20 @@ import { printAll } from "../print-all.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
 import { failure, objectIn, written } from "./values.ts";
+import { jsonText } from "../../kubernetes/schema/json-text.ts";
 
 /** Of each list that `analyze` prints. */
 const TOP = 12;
 
 /** What a command does with the buckets of the file that `--file` names. It waits for a member that has it. */
-export function inDatabase(read: (root: Bucket, flags: FlagSet) => Iterable<Buffer | string>) {
+export function inDatabase(read: (root: Bucket, flags: FlagSet, io: ProgramIo) => Iterable<Buffer | string>) {
   return async (flags: FlagSet, io: ProgramIo): Promise<void> => {
     const name = flags.string("file");
     if (name === "" || !existsSync(io.path(name))) throw failure(`file does not exist: ${name}`);
     const database = await whenUnlocked(io, () => Database.open(nodeDisk, io.path(name), { readOnly: true, shared: true }));
     const transaction = database.beginRead();
     try {
-      await printAll(io, read(transaction.root, flags));
+      await printAll(io, read(transaction.root, flags, io));
     } finally {
       transaction.rollback();
       await database.close();
@@ -37,6 +38,18 @@ function bucketOf(root: Bucket, name: string): Bucket {
   const bucket = root.bucket(Buffer.from(name));
   if (bucket === undefined) throw failure(`invalid etcd boltdb: missing "${name}" bucket`);
   return bucket;
+}
+
+function compactedAt(root: Bucket): number {
+  const mark = bucketOf(root, "meta").get(Buffer.from("finishedCompactRev"));
+  return mark === undefined ? 0 : mainOf(mark);
+}
+
+/** --revision; 0: now. What a compaction left of an earlier revision is not the state at that revision. */
+function revisionOf(root: Bucket, flags: FlagSet): number {
+  const until = flags.int("revision");
+  if (until > 0 && until < compactedAt(root)) throw failure("required revision has been compacted");
+  return until;
 }
 
 /** Oldest first. @param until 0: all */
@@ -85,7 +98,7 @@ const FIELDS = new Map<string, (key: Key, root: Bucket) => string | number>([
   ["value-size", ({ bytes }) => bytes],
   ["all-versions-value-size", ({ bytesOfAll }) => bytesOfAll],
   ["version-count", ({ versions }) => versions],
-  ["value", (key, root) => unlessOther(() => JSON.stringify(objectIn(valueOf(root, key)))) ?? "null"],
+  ["value", (key, root) => unlessOther(() => jsonText(objectIn(valueOf(root, key)))) ?? "null"],
 ]);
 export const FIELD_NAMES = [...FIELDS.keys()];
 
@@ -93,28 +106,31 @@ function* listed(root: Bucket, flags: FlagSet): Iterable<string> {
   const names = flags.string("fields").split(",");
   const unknown = names.find((name) => !FIELDS.has(name));
   if (unknown !== undefined) throw failure(`unrecognized field: ${unknown}`);
-  for (const key of keysAt(root, flags.int("revision")))
+  for (const key of keysAt(root, revisionOf(root, flags)))
     if (key.name.toString().startsWith(flags.string("keys-by-prefix"))) yield `${names.map((name) => FIELDS.get(name)!(key, root)).join(" ")}\n`;
 }
 
 /** Also of a key that was deleted, until a compaction. */
-function versioned(root: Bucket, flags: FlagSet): readonly (Buffer | string)[] {
+function versioned(root: Bucket, flags: FlagSet, io: ProgramIo): readonly (Buffer | string)[] {
   const key = flags.string("key");
   const pairs: KeyValue[] = [];
-  for (const { pair } of changes(root)) if (pair.key.toString() === key) pairs.push(pair);
+  const until = revisionOf(root, flags);
+  for (const { pair } of changes(root, until)) if (pair.key.toString() === key) pairs.push(pair);
   if (flags.bool("list-versions")) return pairs.map(({ version }) => `${version}\n`);
   const wanted = flags.string("version");
+  // a deletion has version 0
+  if (until > 0 && wanted === "" && (pairs.at(-1)?.version ?? 0) === 0) throw failure(`key not found at revision ${until}: ${key}`);
   if (pairs.length === 0 && wanted === "") throw failure(`no versions found for key: ${key}`);
   const found = pairs.findLast(({ version }) => (wanted === "" ? version > 0 : String(version) === wanted));
   if (found === undefined) throw failure(`key not found: ${key}`);
   if (found.value.length === 0) throw failure("0 byte value");
-  return flags.bool("raw") ? [found.value, "\n"] : [written(objectIn(found.value), flags.string("output"))];
+  return flags.bool("raw") ? [found.value, "\n"] : [written(found.value, flags.string("output"), io)];
 }
 
-export function extract(root: Bucket, flags: FlagSet): Iterable<Buffer | string> {
+export function extract(root: Bucket, flags: FlagSet, io: ProgramIo): Iterable<Buffer | string> {
   if (flags.string("key") !== "") {
     if (flags.changed("keys-by-prefix")) throw failure("--keys-by-prefix and --key may not be used together");
-    return versioned(root, flags);
+    return versioned(root, flags, io);
   }
   const alone = ["list-versions", "version"].find((name) => flags.changed(name));
   if (alone !== undefined) throw failure(`--${alone} may only be used with --key`);
@@ -140,10 +156,8 @@ export function* analyze(root: Bucket): Iterable<string> {
 }
 
 export function checksum(root: Bucket, flags: FlagSet): Iterable<string> {
-  const mark = bucketOf(root, "meta").get(Buffer.from("finishedCompactRev"));
-  const compacted = mark === undefined ? 0 : mainOf(mark);
-  const until = flags.int("revision");
-  if (until > 0 && until < compacted) throw failure("required revision has been compacted");
+  const compacted = compactedAt(root);
+  const until = revisionOf(root, flags);
   let sum = crc32c(Buffer.from("key"));
   let last = compacted;
   for (const key of keysAt(root, until)) {

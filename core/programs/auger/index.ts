@@ -1,5 +1,4 @@
 /** auger: Kubernetes' objects as etcd has them, read and written by people. Its commands and flags are those of etcd-io/auger. */
-import { parse } from "yaml";
 import { readFileSync } from "../../ground/platform/rights/fs.ts";
 import { unreadWords } from "../../ground/platform/system-words.ts";
 import { encodeStored, readObject } from "../../kubernetes/schema/index.ts";
@@ -10,6 +9,7 @@ import { goFileError } from "../go/file-error.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { analyze, checksum, extract, FIELD_NAMES, inDatabase } from "./database.ts";
 import { failure, objectIn, written } from "./values.ts";
+import { parseObjectYaml } from "../../kubernetes/server/yaml-object.ts";
 
 /** @param names "file f": with its one letter */
 function flag(names: string, usage: string, kind: FlagKind = "string", value = kind === "string" ? "" : kind === "bool" ? "false" : "0"): FlagDefinition {
@@ -40,9 +40,10 @@ async function inputOf(io: ProgramIo, file: string): Promise<Buffer> {
 }
 
 async function decode(flags: FlagSet, io: ProgramIo): Promise<void> {
-  const object = objectIn(await inputOf(io, flags.string("file")));
+  const data = await inputOf(io, flags.string("file"));
+  const object = objectIn(data);
   io.stdout.write(
-    flags.bool("meta-only") ? `TypeMeta.APIVersion: ${object.apiVersion}\nTypeMeta.Kind: ${object.kind}\n` : written(object, flags.string("output")),
+    flags.bool("meta-only") ? `TypeMeta.APIVersion: ${object.apiVersion}\nTypeMeta.Kind: ${object.kind}\n` : written(data, flags.string("output"), io),
   );
 }
 
@@ -50,7 +51,7 @@ async function encode(flags: FlagSet, io: ProgramIo): Promise<void> {
   // ours was released with -f for the file
   const format = flags.string("format");
   const text = (await inputOf(io, /^(yaml|json)$/.test(format) ? flags.string("file") : format)).toString();
-  io.stdout.write(encodeStored(readObject(parse(`${text}\n`) as Parameters<typeof readObject>[0]).object));
+  io.stdout.write(encodeStored(readObject(parseObjectYaml(`${text}\n`) as Parameters<typeof readObject>[0]).object));
 }
 
 function command(use: string, short: string, flags: readonly FlagDefinition[], work: (flags: FlagSet, io: ProgramIo) => Promise<void>): Command {

@@ -10,6 +10,7 @@ import { dialWords } from "../../ground/tls/dial-words.ts";
 import { HttpsAgent } from "../../ground/tls/https-agent.ts";
 import { type AdmissionWays, FURTHER_PLUGINS, USUAL_PLUGINS } from "../../kubernetes/server/admission/index.ts";
 import { FlagError, type FlagValues } from "./flags.ts";
+import { jsonText } from "../../kubernetes/schema/json-text.ts";
 
 /** Their work is done here whatever is said. */
 const FIXED = "DefaultStorageClass DefaultTolerationSeconds NamespaceLifecycle NodeRestriction StorageObjectInUseProtection TaintNodesByCondition".split(" ");
@@ -55,7 +56,7 @@ export function webhookCaller(book: AddressBook): AdmissionWays["post"] {
         agent: new HttpsAgent(ca),
         signal,
       });
-      const [response] = (await once(sent.end(JSON.stringify(body)), "response")) as [IncomingMessage];
+      const [response] = (await once(sent.end(jsonText(body)), "response")) as [IncomingMessage];
       return await json(response);
     } catch (error) {
       throw new Error(signal.aborted ? "context deadline exceeded" : dialWords(error as Error, host), { cause: error });

@@ -22,7 +22,7 @@ import { type Find, ServiceAccountTokens } from "../../kubernetes/server/service
 import { Trace } from "../../kubernetes/server/trace.ts";
 import { aside } from "../../kubernetes/server/trace-store.ts";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
-import type { ApiserverWord } from "../../ground/probe/apiserver-channel.ts";
+import { type ApiserverWord, PARTS_APART } from "../../ground/probe/apiserver-channel.ts";
 import { parentChannel } from "../parent-channel.ts";
 import type { ProgramIo } from "../program.ts";
 import { auditWriter } from "./audit-writer.ts";
@@ -186,6 +186,8 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     rootCa: settings.rootCa,
     accountKey: settings.accounts?.signing,
     work: settings.controllers,
+    // without controllers, in this process or beside it, a restored cluster is left as it is
+    updatesRoles: settings.controllers || io.env[PARTS_APART] !== undefined,
     onBootstrapped,
     log,
   });

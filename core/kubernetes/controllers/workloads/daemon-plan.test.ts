@@ -2,7 +2,9 @@ import { describe, expect, it } from "vitest";
 import type { KubeObject } from "../../schema/index.ts";
 import type { JsonMap } from "../../server/kube-object.ts";
 import { planDaemons, podFor } from "./daemon-plan.ts";
+import { templateHash } from "../pods.ts";
 
+const hashOf = (set: KubeObject): string => templateHash((set["spec"] as { template: unknown }).template);
 const NOW = Date.parse("2026-01-01T00:10:00Z");
 const ready = (status: string): JsonMap[] => [{ type: "Ready", status, lastTransitionTime: "2026-01-01T00:00:00Z" }];
 const node = (name: string, effect?: string): KubeObject => ({
@@ -22,12 +24,12 @@ const setOf = (image: string, updateStrategy: JsonMap = {}): KubeObject => ({
 });
 
 function podOf(image: string, on: string, isReady = true): KubeObject {
-  const made = podFor(setOf(image), on) as KubeObject;
+  const made = podFor(setOf(image), hashOf(setOf(image)), on) as KubeObject;
   return { ...made, metadata: { ...made.metadata, name: `${image}@${on}` }, status: { phase: "Running", conditions: ready(isReady ? "True" : "False") } };
 }
 
 function planned(set: KubeObject, pods: readonly KubeObject[], nodes = NODES): string[] {
-  const { create, remove } = planDaemons(set, nodes, pods, NOW);
+  const { create, remove } = planDaemons(set, hashOf(set), nodes, pods, NOW);
   return [...create.map((name) => `+${name}`), ...remove.map(({ metadata }) => `-${metadata.name!}`)];
 }
 
@@ -41,7 +43,10 @@ describe("a daemon set", () => {
   it("keeps a pod under NoSchedule, though it makes none there, and loses it under NoExecute", () => {
     const nodes = [node("a", "NoSchedule"), node("b", "NoExecute"), node("c", "NoSchedule")];
     expect(planned(setOf("old"), OLD.slice(0, 2), nodes)).toEqual(["-old@b"]);
-    expect(planDaemons(setOf("old"), nodes, OLD.slice(0, 1), NOW).status).toMatchObject({ desiredNumberScheduled: 0, numberMisscheduled: 1 });
+    expect(planDaemons(setOf("old"), hashOf(setOf("old")), nodes, OLD.slice(0, 1), NOW).status).toMatchObject({
+      desiredNumberScheduled: 0,
+      numberMisscheduled: 1,
+    });
   });
 
   it("replaces as many at a time as may be missing", () => {

@@ -2,7 +2,7 @@
 import type { KubeObject } from "../../schema/index.ts";
 import { isReady } from "../../server/conditions.ts";
 import { at, type JsonMap, listAt, sameJson, textAt } from "../../server/kube-object.ts";
-import { hasEnded, podFrom, templateHash } from "../pods.ts";
+import { hasEnded, podFrom } from "../pods.ts";
 import { isWanted, suits } from "../scheduling/fit.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
 import { isAvailable } from "./availability.ts";
@@ -31,12 +31,12 @@ function tolerationsOf(set: KubeObject): unknown[] {
 }
 
 /** The scheduler binds it, like any other: its affinity leaves one node. */
-export function podFor(set: KubeObject, node: string): JsonMap {
+export function podFor(set: KubeObject, hash: string, node: string): JsonMap {
   const affinity = at(set, "spec.template.spec.affinity") as { readonly nodeAffinity?: JsonMap } | undefined;
   const only = { nodeSelectorTerms: [{ matchFields: [{ key: "metadata.name", operator: "In", values: [node] }] }] };
   const generation = set.metadata.annotations?.["deprecated.daemonset.template.generation"];
   return podFrom(set, {
-    labels: { [HASH]: templateHash(at(set, "spec.template")), ...(generation !== undefined && { "pod-template-generation": generation }) },
+    labels: { [HASH]: hash, ...(generation !== undefined && { "pod-template-generation": generation }) },
     spec: { tolerations: tolerationsOf(set), affinity: { ...affinity, nodeAffinity: { ...affinity?.nodeAffinity, [REQUIRED]: only } } },
   });
 }
@@ -46,8 +46,8 @@ function nodeOf(pod: KubeObject): string {
   return textAt(pod, "spec.nodeName") || ((listAt(listAt(term, "matchFields")[0], "values")[0] as string | undefined) ?? "");
 }
 
-export function planDaemons(set: KubeObject, nodes: readonly KubeObject[], pods: readonly KubeObject[], now: number): DaemonPlan {
-  const hash = templateHash(at(set, "spec.template"));
+/** @param hash of the revision of the set's template */
+export function planDaemons(set: KubeObject, hash: string, nodes: readonly KubeObject[], pods: readonly KubeObject[], now: number): DaemonPlan {
   const model = { ...set, spec: { ...(at(set, "spec.template.spec") as object), tolerations: tolerationsOf(set) } } as KubeObject;
   const named = (node: KubeObject): boolean => ["", node.metadata.name].includes(textAt(model, "spec.nodeName"));
   const wanted = nodes.filter((node) => named(node) && suits(model, node)).map(({ metadata }) => metadata.name!);

@@ -19,11 +19,11 @@ export async function syncDaemonSets(cluster: Cluster): Promise<number> {
 async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
   const pods = await claim(cluster, "pods", set, NAME);
   const inUse = mentioned(set, pods, (label) => `${set.metadata.name!}-${label}`);
-  await keepRevisions(cluster, set, HASH, inUse, NAME);
+  const { hash } = await keepRevisions(cluster, set, HASH, inUse, NAME);
   const now = cluster.clock.now();
-  const { create, remove, status } = planDaemons(set, cluster.all("nodes"), pods, now);
+  const { create, remove, status } = planDaemons(set, hash, cluster.all("nodes"), pods, now);
   for (const node of create) {
-    const pod = await cluster.create("", "pods", podFor(set, node), NAME);
+    const pod = await cluster.create("", "pods", podFor(set, hash, node), NAME);
     if (pod !== undefined) await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, NAME);
   }
   for (const pod of remove) {

@@ -42,7 +42,8 @@ export async function syncDeployments(cluster: Cluster): Promise<number> {
 async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> {
   const sets = (await claim(cluster, "replicasets", deployment, NAME)).filter((set) => set.metadata.deletionTimestamp === undefined);
   const template = bare(at(deployment, "spec.template"));
-  const known = sets.find((set) => sameJson(bare(at(set, "spec.template")), template));
+  // the newest: templates of a later Kubernetes may differ only in fields that the schema lacks
+  const [known] = sets.filter((set) => sameJson(bare(at(set, "spec.template")), template)).sort((a, b) => revisionOf(b) - revisionOf(a));
   const old = sets.filter((set) => set !== known);
   const revision = Math.max(0, ...old.map(revisionOf)) + 1;
   const onlyScales = at(deployment, "spec.paused") === true || isResized(deployment, sets);

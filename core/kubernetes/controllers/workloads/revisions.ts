@@ -2,7 +2,7 @@
  * The templates that daemon sets and stateful sets have had, as ControllerRevisions (kubernetes pkg/controller/history): `kubectl rollout
  * history` lists them and `undo` goes back to one, which then becomes the newest again.
  */
-import type { KubeObject } from "../../schema/index.ts";
+import { applyDefaults, type KubeObject, readObject, ShapeError } from "../../schema/index.ts";
 import { at, isMap, type JsonMap, numberAt, sameJson, textAt } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { ownerOf, templateHash } from "../pods.ts";
@@ -23,24 +23,47 @@ function templateOf(revision: KubeObject | undefined): JsonMap | undefined {
   return rest;
 }
 
-/** `agent-cdgfkmb`: what a set's present template is called. */
-export function revisionName(set: KubeObject): string {
-  return `${set.metadata.name!}-${templateHash(at(set, "spec.template"))}`;
+/** Revisions do not change, and every round compares them. */
+const normalised = new WeakMap<KubeObject, unknown>();
+
+/** A template as this server would store it. Another version of Kubernetes writes other empty fields and defaults, and fields unknown here. */
+function normalTemplate(holder: KubeObject, template: unknown): unknown {
+  if (!normalised.has(holder)) {
+    try {
+      const { object } = readObject({ apiVersion: "apps/v1", kind: "ReplicaSet", spec: { template } });
+      applyDefaults(object);
+      normalised.set(holder, at(object, "spec.template"));
+    } catch (error) {
+      if (!(error instanceof ShapeError)) throw error;
+      normalised.set(holder, template);
+    }
+  }
+  return normalised.get(holder);
+}
+
+/** How pods and a set's status refer to a revision. */
+export interface Revision {
+  /** `agent-cdgfkmb` */
+  readonly name: string;
+  readonly hash: string;
 }
 
 /**
  * Keeps the present template, and of the others as many as the set asks for.
  * @param label by which a revision tells its hash
  * @param inUse names of revisions that pods still follow
+ * @returns the revision of the present template. It is found by content, because Kubernetes computes other hashes
  */
-export async function keepRevisions(cluster: Cluster, set: KubeObject, label: string, inUse: ReadonlySet<string>, manager: string): Promise<void> {
+export async function keepRevisions(cluster: Cluster, set: KubeObject, label: string, inUse: ReadonlySet<string>, manager: string): Promise<Revision> {
   const all = (await claim(cluster, "controllerrevisions", set, manager)).sort((a, b) => numberAt(a, "revision", 0) - numberAt(b, "revision", 0));
-  const name = revisionName(set);
+  const hash = templateHash(at(set, "spec.template"));
+  const name = `${set.metadata.name!}-${hash}`;
   const newest = numberAt(all.at(-1), "revision", 0);
   const data = dataOf(set);
-  const present = all.find((one) => one.metadata.name === name || sameJson(one["data"], data));
+  const template = normalTemplate(set, at(set, "spec.template"));
+  const present = all.findLast((one) => one.metadata.name === name || sameJson(normalTemplate(one, templateOf(one)), template));
   if (present === undefined) {
-    const labels = { ...(at(set, "spec.template.metadata.labels") as JsonMap | undefined), [label]: templateHash(at(set, "spec.template")) };
+    const labels = { ...(at(set, "spec.template.metadata.labels") as JsonMap | undefined), [label]: hash };
     const metadata = { name, namespace: set.metadata.namespace!, labels, annotations: set.metadata.annotations, ownerReferences: [ownerOf(set)] };
     await cluster.create("apps", "controllerrevisions", { apiVersion: "apps/v1", kind: "ControllerRevision", metadata, data, revision: newest + 1 }, manager);
   } else if (numberAt(present, "revision", 0) < newest) {
@@ -49,12 +72,13 @@ export async function keepRevisions(cluster: Cluster, set: KubeObject, label: st
   const old = all.filter((one) => one !== present && !inUse.has(one.metadata.name!));
   for (const one of old.slice(0, Math.max(0, old.length - numberAt(set, "spec.revisionHistoryLimit", HISTORY))))
     await cluster.remove("apps", "controllerrevisions", one, manager);
+  return { name: present?.metadata.name ?? name, hash: present?.metadata.labels?.[label] ?? hash };
 }
 
-/** The set as it was at a revision; as it is where that is not kept. */
-export function setAt(cluster: Cluster, set: KubeObject, name: string): KubeObject {
+/** The set as it was at a revision; undefined where that is not kept. */
+export function setAt(cluster: Cluster, set: KubeObject, name: string): KubeObject | undefined {
   const template = name === "" ? undefined : templateOf(cluster.get("controllerrevisions", set.metadata.namespace ?? "", name));
-  return template === undefined ? set : { ...set, spec: { ...(set["spec"] as JsonMap), template } };
+  return template === undefined ? undefined : { ...set, spec: { ...(set["spec"] as JsonMap), template } };
 }
 
 /** Names that a set's status and pods mention. */

@@ -1,6 +1,5 @@
 import { describe, expect, it } from "vitest";
 import type { KubeObject } from "../../schema/index.ts";
-import { revisionName } from "./revisions.ts";
 import { nextSteps } from "./statefulset.ts";
 
 const set = (spec: object): KubeObject => ({
@@ -9,7 +8,7 @@ const set = (spec: object): KubeObject => ({
   metadata: { name: "db" },
   spec: { replicas: 3, template: { spec: {} }, updateStrategy: { type: "RollingUpdate" }, ...spec },
 });
-const newest = revisionName(set({}));
+const newest = "db-newest";
 const pod = (ordinal: number, is: { ready?: boolean; revision?: string; going?: boolean; phase?: string } = {}): KubeObject => ({
   apiVersion: "v1",
   kind: "Pod",
@@ -21,7 +20,7 @@ const pod = (ordinal: number, is: { ready?: boolean; revision?: string; going?: 
   status: { phase: is.phase ?? "Running", conditions: [{ type: "Ready", status: is.ready === false ? "False" : "True" }] },
 });
 const steps = (spec: object, ...pods: KubeObject[]): string[] =>
-  nextSteps(set(spec), pods, 0).map((step) => ("create" in step ? `+${step.create}` : `-${step.remove.metadata.name!}`));
+  nextSteps(set(spec), newest, pods, 0).map((step) => ("create" in step ? `+${step.create}` : `-${step.remove.metadata.name!}`));
 
 describe("a stateful set", () => {
   it("makes one pod after the other, each when those before it are ready", () => {

@@ -9,7 +9,7 @@ import { isReady } from "../../server/conditions.ts";
 import { isActive, ownerOf, podFrom } from "../pods.ts";
 import { isAvailable, msUntilNext } from "./availability.ts";
 import { claim, withOwners } from "./ownership.ts";
-import { keepRevisions, mentioned, revisionName, setAt } from "./revisions.ts";
+import { keepRevisions, mentioned, setAt } from "./revisions.ts";
 
 const NAME = "statefulset-controller";
 const HASH = "controller-revision-hash";
@@ -19,8 +19,8 @@ export type Step = { readonly create: string } | { readonly remove: KubeObject }
 const ordinal = ({ metadata }: KubeObject): number => Number(/\d+$/.exec(metadata.name!)?.[0]);
 const claimName = (template: unknown, pod: string): string => `${textAt(template, "metadata.name")}-${pod}`;
 
-/** What to do now; what is left comes when the pods have followed. Pure. */
-export function nextSteps(set: KubeObject, pods: readonly KubeObject[], now: number): Step[] {
+/** What to do now; what is left comes when the pods have followed. Pure. @param revision the name of the newest */
+export function nextSteps(set: KubeObject, revision: string, pods: readonly KubeObject[], now: number): Step[] {
   const [first, count] = [numberAt(set, "spec.ordinals.start", 0), numberAt(set, "spec.replicas", 1)];
   const all = textAt(set, "spec.podManagementPolicy") === "Parallel";
   const names = Array.from({ length: count }, (_, index) => `${set.metadata.name!}-${first + index}`);
@@ -37,7 +37,6 @@ export function nextSteps(set: KubeObject, pods: readonly KubeObject[], now: num
   for (const pod of all ? surplus : surplus.slice(0, 1)) if (pod.metadata.deletionTimestamp === undefined) steps.push({ remove: pod });
   if (steps.length > 0 || surplus.length > 0 || textAt(set, "spec.updateStrategy.type") === "OnDelete") return steps;
   // an update goes from the last to the partition, each when those behind it are ready
-  const revision = revisionName(set);
   for (const pod of last) {
     if (ordinal(pod) < numberAt(set, "spec.updateStrategy.rollingUpdate.partition", 0)) break;
     if (pod.metadata.deletionTimestamp !== undefined) break;
@@ -58,7 +57,7 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
   const pods = await claim(cluster, "pods", set, NAME, (pod) => pod.metadata.name === `${set.metadata.name!}-${ordinal(pod)}`);
   const now = cluster.clock.now();
   for (const pod of pods) await tieClaims(cluster, set, pod);
-  await keepRevisions(
+  const { name: revision } = await keepRevisions(
     cluster,
     set,
     "controller.kubernetes.io/hash",
@@ -67,17 +66,19 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
   );
   const told = (verb: string, name: string): Promise<void> =>
     cluster.tell(set, "Normal", `Successful${verb}`, `${verb.toLowerCase()} Pod ${name} in StatefulSet ${set.metadata.name!} successful`, NAME);
-  for (const step of nextSteps(set, pods, now)) {
+  for (const step of nextSteps(set, revision, pods, now)) {
     if ("remove" in step) {
       await cluster.remove("", "pods", step.remove, NAME);
       await told("Delete", step.remove.metadata.name!);
       continue;
     }
-    const version = versionFor(cluster, set, step.create);
+    const earlier = earlierVersion(cluster, set, step.create);
+    const version = earlier ?? set;
+    const pod = podNamed(version, earlier === undefined ? revision : textAt(set, "status.currentRevision"), step.create);
     if (!(await makeClaims(cluster, version, step.create))) break;
-    if ((await cluster.create("", "pods", podNamed(version, step.create), NAME)) !== undefined) await told("Create", step.create);
+    if ((await cluster.create("", "pods", pod, NAME)) !== undefined) await told("Create", step.create);
   }
-  await tellStatus(cluster, set, pods.filter(isActive), now);
+  await tellStatus(cluster, set, revision, pods.filter(isActive), now);
   return msUntilNext(set, pods, now);
 }
 
@@ -98,10 +99,10 @@ async function tieClaims(cluster: Cluster, set: KubeObject, pod: KubeObject): Pr
   }
 }
 
-/** The set as the pod of that name is to know it: below the partition of an update, as it was before. */
-function versionFor(cluster: Cluster, set: KubeObject, name: string): KubeObject {
+/** For a pod below the partition of an update, the set as it was before; otherwise undefined. */
+function earlierVersion(cluster: Cluster, set: KubeObject, name: string): KubeObject | undefined {
   const partition = at(set, "spec.updateStrategy.rollingUpdate.partition");
-  if (typeof partition !== "number" || Number(/\d+$/.exec(name)![0]) >= numberAt(set, "spec.ordinals.start", 0) + partition) return set;
+  if (typeof partition !== "number" || Number(/\d+$/.exec(name)![0]) >= numberAt(set, "spec.ordinals.start", 0) + partition) return undefined;
   return setAt(cluster, set, textAt(set, "status.currentRevision"));
 }
 
@@ -128,13 +129,13 @@ async function makeClaims(cluster: Cluster, set: KubeObject, pod: string): Promi
   return true;
 }
 
-function podNamed(set: KubeObject, name: string): JsonMap {
+function podNamed(set: KubeObject, revision: string, name: string): JsonMap {
   const volumes = listAt(set, "spec.volumeClaimTemplates").map((template) => ({
     name: textAt(template, "metadata.name"),
     persistentVolumeClaim: { claimName: claimName(template, name) },
   }));
   const others = listAt(set, "spec.template.spec.volumes").filter((one) => !volumes.some((volume) => isMap(one) && one["name"] === volume.name));
-  const labels = { "apps.kubernetes.io/pod-index": /\d+$/.exec(name)![0], [HASH]: revisionName(set), "statefulset.kubernetes.io/pod-name": name };
+  const labels = { "apps.kubernetes.io/pod-index": /\d+$/.exec(name)![0], [HASH]: revision, "statefulset.kubernetes.io/pod-name": name };
   const pod = podFrom(set, {
     labels,
     spec: {
@@ -147,8 +148,7 @@ function podNamed(set: KubeObject, name: string): JsonMap {
   return { ...pod, metadata: { ...metadata, name, generateName: `${set.metadata.name!}-` } };
 }
 
-async function tellStatus(cluster: Cluster, set: KubeObject, pods: readonly KubeObject[], now: number): Promise<void> {
-  const revision = revisionName(set);
+async function tellStatus(cluster: Cluster, set: KubeObject, revision: string, pods: readonly KubeObject[], now: number): Promise<void> {
   const of = (name: string): number => pods.filter((pod) => pod.metadata.labels?.[HASH] === name).length;
   const ready = pods.filter(isReady).length;
   const before = textAt(set, "status.currentRevision") || revision;
@@ -162,7 +162,7 @@ async function tellStatus(cluster: Cluster, set: KubeObject, pods: readonly Kube
     ...(of(revision) === 0 ? {} : { updatedReplicas: of(revision) }),
     currentRevision: current,
     updateRevision: revision,
-    collisionCount: 0,
+    collisionCount: numberAt(set, "status.collisionCount", 0),
     availableReplicas: pods.filter((pod) => isAvailable(set, pod, now)).length,
   };
   if (!sameJson(at(set, "status"), status)) await cluster.change("apps", "statefulsets", set, "status", NAME, (found) => ({ ...found, status }));

@@ -5,11 +5,12 @@ import { isDeepStrictEqual } from "node:util";
 import type { FieldError } from "../object.ts";
 import { isObject } from "../read.ts";
 import type { Json } from "./findings.ts";
+import { isNumeric, jsonText } from "../json-text.ts";
 
 function typeOf(value: unknown): string {
   if (value === null) return "null";
   if (Array.isArray(value)) return "array";
-  if (typeof value === "number") return Number.isInteger(value) ? "integer" : "number";
+  if (isNumeric(value)) return Number.isInteger(Number(value)) ? "integer" : "number";
   return typeof value;
 }
 
@@ -20,8 +21,8 @@ function fits(type: string, value: unknown): boolean {
 
 function bounds(schema: Json, value: unknown, field: string, into: FieldError[]): void {
   const bad = (detail: string): void => void into.push({ field, type: "FieldValueInvalid", detail: `${field} in body ${detail}`, value });
-  const limit = (name: string): number | undefined => (typeof schema[name] === "number" ? schema[name] : undefined);
-  if (typeof value === "number") {
+  const limit = (name: string): number | undefined => (isNumeric(schema[name]) ? Number(schema[name]) : undefined);
+  if (isNumeric(value)) {
     const minimum = limit("minimum");
     const maximum = limit("maximum");
     if (minimum !== undefined && (schema["exclusiveMinimum"] === true ? value <= minimum : value < minimum)) {
@@ -31,7 +32,9 @@ function bounds(schema: Json, value: unknown, field: string, into: FieldError[])
       bad(`should be less than ${schema["exclusiveMaximum"] === true ? "" : "or equal to "}${maximum}`);
     }
     const step = limit("multipleOf");
-    if (step !== undefined && !Number.isInteger(value / step)) bad(`should be a multiple of ${step}`);
+    const divides = (by: number): boolean =>
+      typeof value === "bigint" && Number.isInteger(by) && by !== 0 ? value % BigInt(by) === 0n : Number.isInteger(Number(value) / by);
+    if (step !== undefined && !divides(step)) bad(`should be a multiple of ${step}`);
   } else if (typeof value === "string") {
     const length = [...value].length;
     if (length < (limit("minLength") ?? 0)) bad(`should be at least ${limit("minLength")} chars long`);
@@ -81,7 +84,7 @@ export function validateSchema(schema: Json, value: unknown, field: string, into
     into.push({
       field,
       type: "FieldValueNotSupported",
-      detail: `supported values: ${allowed.map((one) => JSON.stringify(one)).join(", ")}`,
+      detail: `supported values: ${allowed.map((one) => jsonText(one)).join(", ")}`,
       value,
     });
   }

@@ -1,6 +1,7 @@
 /** Gathers what is wrong with an object, and the rules for names and labels that everything shares (apimachinery's util/validation). */
 import type { FieldError, FieldErrorType } from "../object.ts";
 import { isObject } from "../read.ts";
+import { isNumeric } from "../json-text.ts";
 
 export type Json = Record<string, unknown>;
 
@@ -56,10 +57,10 @@ export class Findings {
     else this.oneOf(field, value, allowed);
   }
   between(field: string, value: unknown, least: number): void {
-    if (typeof value === "number" && (value < least || value > INT32_MAX)) this.invalid(field, value, `must be between ${least} and ${INT32_MAX}, inclusive`);
+    if (isNumeric(value) && (value < least || value > INT32_MAX)) this.invalid(field, value, `must be between ${least} and ${INT32_MAX}, inclusive`);
   }
   notNegative(field: string, value: unknown): void {
-    if (typeof value === "number" && value < 0) this.invalid(field, value, "must be greater than or equal to 0");
+    if (isNumeric(value) && value < 0) this.invalid(field, value, "must be greater than or equal to 0");
   }
   forbidden(field: string, detail: string): void {
     this.add("FieldValueForbidden", field, detail);

@@ -21,6 +21,7 @@ import { attachment, capacity, driver, driversOfNode, storageClass, validateClai
 import { autoscaler, cronJob, job, replicationController, workload } from "./workloads.ts";
 import { apiService, runtimeClass, signingRequest } from "./extensions.ts";
 import { webhooks } from "./webhooks.ts";
+import { jsonText } from "../json-text.ts";
 
 export { validateUpdate } from "./update.ts";
 
@@ -84,7 +85,7 @@ export function validate(object: KubeObject, schema?: Schema): FieldError[] {
 function shown(value: unknown): string {
   if (value instanceof Printed) return value.text;
   if (typeof value === "string") return JSON.stringify(value);
-  return value === null || typeof value !== "object" ? String(value) : JSON.stringify(value);
+  return value === null || typeof value !== "object" ? String(value) : jsonText(value);
 }
 
 const TITLES: Readonly<Record<FieldErrorType, string>> = {

@@ -18,6 +18,7 @@ export function evaluator(): Promise<Evaluate> {
 
 /** CEL tells whole numbers from others, which JSON does not: the schema says which they are. */
 export function typed(value: unknown, schema?: unknown): unknown {
+  if (typeof value === "bigint") return at(schema, "type") === "number" ? Number(value) : value;
   if (typeof value === "number") return Number.isInteger(value) && at(schema, "type") !== "number" ? BigInt(value) : value;
   if (Array.isArray(value)) return value.map((one) => typed(one, at(schema, "items")));
   return isMap(value) ? Object.fromEntries(Object.entries(value).map(([name, one]) => [name, typed(one, schemaOfField(schema, name))])) : value;

@@ -22,6 +22,7 @@ import { chargeQuotas } from "./quota.ts";
 import { type AddressWays, ServiceAddresses } from "./service-addresses.ts";
 import { askWebhooks, type WebhookWays } from "./webhooks.ts";
 import type { Write } from "./write.ts";
+import { jsonText } from "../../schema/json-text.ts";
 
 export interface AdmissionWays extends AccountWays, AddressWays, WebhookWays {
   /** --enable-admission-plugins and --disable-admission-plugins */
@@ -121,9 +122,9 @@ export class StandardAdmission implements Admission {
     };
     for (const [name, fill] of Object.entries(plugins)) {
       if (!ways.plugins.has(name)) continue;
-      const before = JSON.stringify(pod);
+      const before = jsonText(pod);
       await fill();
-      if (JSON.stringify(pod) !== before) ways.changed(name);
+      if (jsonText(pod) !== before) ways.changed(name);
     }
     part(pod, "status")["qosClass"] = qosClass(pod);
   }

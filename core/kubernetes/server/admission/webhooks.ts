@@ -8,6 +8,7 @@ import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "../kube-objec
 import { matchesLabels, selectorOf } from "../selectors.ts";
 import { evaluator, typed } from "./cel.ts";
 import type { Lookups, Write } from "./write.ts";
+import { jsonValue } from "../../schema/json-text.ts";
 
 export interface WebhookWays extends Lookups {
   newUid(): string;
@@ -54,7 +55,7 @@ export async function askWebhooks(stage: "mutating" | "validating", write: Write
       );
     }
     if (stage === "validating" || textAt(response, "patch") === "" || write.operation === "DELETE") continue;
-    const patched = jsonPatch(structuredClone(write.object), JSON.parse(Buffer.from(textAt(response, "patch"), "base64").toString()) as unknown[]);
+    const patched = jsonPatch(structuredClone(write.object), jsonValue(Buffer.from(textAt(response, "patch"), "base64").toString()) as unknown[]);
     for (const key of Object.keys(write.object)) delete write.object[key];
     Object.assign(write.object, patched);
     changed.push(name);

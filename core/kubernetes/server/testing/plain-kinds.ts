@@ -15,6 +15,7 @@ function merge(original: unknown, patch: unknown): unknown {
 
 export const plainKinds: Kinds = {
   encodeStored: (object) => Buffer.from(JSON.stringify(object)),
+  keepUnknownFields: (_stored, written) => written,
   decodeStored: (value) => JSON.parse(value.toString("utf8")) as KubeObject,
   decodeProtobuf: () => {
     throw new Error("no protobuf here");

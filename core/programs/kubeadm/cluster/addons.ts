@@ -1,7 +1,7 @@
 /** CoreDNS and kube-proxy. Their objects are kubeadm's, and their pods are pretended as all others are. */
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
-import { yamlText } from "../../kubectl/output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { clusterServer, CONTROL_PLANE, imagesOf, NODE_TOKEN_GROUP, type Plan, serviceAddress } from "../configuration.ts";
 import type { Machine } from "../machine.ts";
 import { type Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";

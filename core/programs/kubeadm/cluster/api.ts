@@ -5,7 +5,7 @@ import { type Access, readAccess } from "../../../kubernetes/client/kubeconfig.t
 import { type KubeObject, RESOURCES } from "../../../kubernetes/schema/index.ts";
 import { ApiError } from "../../../kubernetes/server/api-error.ts";
 import { type JsonMap, listAt } from "../../../kubernetes/server/kube-object.ts";
-import { yamlText } from "../../kubectl/output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { type Machine, wrapped } from "../machine.ts";
 
 export const SYSTEM = "kube-system";

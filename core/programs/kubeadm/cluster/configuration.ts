@@ -1,6 +1,6 @@
 /** What a cluster keeps of how it was made, for nodes that join and for upgrades; and what is written on a node. */
 import { type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
-import { yamlText } from "../../kubectl/output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { API_VERSION, type ClusterConfiguration, CONTROL_PLANE, durationMs, NODE_TOKEN_GROUP, type NodeConfiguration } from "../configuration.ts";
 import { KubeadmError, type Machine } from "../machine.ts";
 import { clusterOf, readDocuments } from "../read-configuration.ts";

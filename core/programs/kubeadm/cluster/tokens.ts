@@ -5,7 +5,7 @@ import type { Access } from "../../../kubernetes/client/kubeconfig.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import { type JsonMap, listAt, textAt, timeText } from "../../../kubernetes/server/kube-object.ts";
 import { parse } from "yaml";
-import { yamlText } from "../../kubectl/output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { type BootstrapToken, durationMs, NODE_TOKEN_GROUP } from "../configuration.ts";
 import { KubeadmError, type Machine } from "../machine.ts";
 import { Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";

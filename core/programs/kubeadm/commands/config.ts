@@ -2,7 +2,7 @@
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import type { Command } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
-import { yamlText } from "../../kubectl/output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { clusterText } from "../cluster/configuration.ts";
 import { API_VERSION, CRI_SOCKET, DEFAULT_CLUSTER, imagesOf, NODE_TOKEN_GROUP, TIMEOUTS } from "../configuration.ts";
 import { KubeadmError, type Machine } from "../machine.ts";

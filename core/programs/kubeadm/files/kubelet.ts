@@ -1,6 +1,6 @@
 /** What kubeadm gives a kubelet: its configuration, which all nodes share, and the flags of one node. Pure. */
 import { isMap, type JsonMap } from "../../../kubernetes/server/kube-object.ts";
-import { yamlText } from "../../kubectl/output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { type ClusterConfiguration, flagsOf, imagesOf, KUBERNETES_FOLDER, MANIFESTS, type Plan, serviceAddress } from "../configuration.ts";
 
 export const KUBELET_CONFIG = "/var/lib/kubelet/config.yaml";

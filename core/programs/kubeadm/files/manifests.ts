@@ -3,7 +3,7 @@
  * it. Pure.
  */
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
-import { yamlText } from "../../kubectl/output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { type Component, flagsOf, imagesOf, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
 
 export const COMPONENTS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;

@@ -3,7 +3,7 @@ import { parse, parseAllDocuments } from "yaml";
 import { yamlValue } from "../../../ground/platform/yaml-value.ts";
 import { jsonMerge, jsonPatch, strategicMerge } from "../../../kubernetes/schema/index.ts";
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
-import { yamlText } from "../../kubectl/output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { KubeadmError, type Machine } from "../machine.ts";
 
 const TYPES = { strategic: "strategic-merge-patch", merge: "merge-patch", json: "json-patch" } as const;

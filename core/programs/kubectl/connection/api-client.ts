@@ -16,6 +16,7 @@ import type { Target } from "./target.ts";
 import { dialWords } from "../../../ground/tls/dial-words.ts";
 import { HttpsAgent } from "../../../ground/tls/https-agent.ts";
 import { hostTime } from "../../host-time.ts";
+import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
 
 export interface Asked {
   readonly body?: unknown;
@@ -74,7 +75,7 @@ export class ApiClient {
   async send<T = Json>(method: string, path: string, asked: Asked = {}): Promise<T> {
     const text = await this.text(method, path, asked);
     try {
-      return JSON.parse(text) as T;
+      return jsonValue(text) as T;
     } catch (error) {
       throw new KubectlError(`the server's answer is no JSON: ${(error as Error).message}`);
     }
@@ -126,7 +127,7 @@ export class ApiClient {
         for (let end = rest.indexOf("\n"); end >= 0; end = rest.indexOf("\n")) {
           const line = rest.slice(0, end);
           rest = rest.slice(end + 1);
-          if (line.trim() !== "") yield JSON.parse(line) as { type: string; object: Json };
+          if (line.trim() !== "") yield jsonValue(line) as { type: string; object: Json };
         }
       }
     } finally {

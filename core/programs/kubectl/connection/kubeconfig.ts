@@ -7,7 +7,7 @@ import { parse } from "yaml";
 import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
 import { byText, isObject, type Json, textAt } from "../objects/json.ts";
-import { yamlText } from "../output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { goWords, unreadWords } from "../../../ground/platform/system-words.ts";
 import { whyAbsent } from "../../why-absent.ts";

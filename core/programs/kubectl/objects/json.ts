@@ -1,4 +1,5 @@
 /** Plain JSON of the API, read without knowing its type. */
+import { isNumeric, jsonText } from "../../../kubernetes/schema/json-text.ts";
 
 export type Json = Record<string, unknown>;
 
@@ -43,7 +44,7 @@ export function textAt(value: unknown, path: string): string {
 
 export function numberAt(value: unknown, path: string, otherwise = 0): number {
   const found = at(value, path);
-  return typeof found === "number" ? found : otherwise;
+  return isNumeric(found) ? Number(found) : otherwise;
 }
 
 export function mapsAt(value: unknown, path: string): readonly Json[] {
@@ -65,7 +66,7 @@ export function mapAt(value: unknown, path: string): Json {
 export function textOf(value: unknown): string {
   if (value === undefined || value === null) return "";
   if (typeof value === "string") return value;
-  return typeof value === "number" || typeof value === "boolean" ? String(value) : JSON.stringify(value);
+  return typeof value === "number" || typeof value === "boolean" ? String(value) : jsonText(value);
 }
 
 export function nameOf(object: unknown): string {

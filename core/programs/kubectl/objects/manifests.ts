@@ -2,7 +2,6 @@
 import { join } from "node:path/posix";
 import { type Document, parseAllDocuments } from "yaml";
 import { addAll } from "../../../ground/platform/long-lists.ts";
-import { yamlValue } from "../../../ground/platform/yaml-value.ts";
 import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";
 import { isObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
@@ -10,6 +9,8 @@ import { readdirSync, statSync } from "../../../ground/platform/rights/fs.ts";
 import type { ProgramOutput } from "../../program.ts";
 import { goError } from "../../../ground/platform/system-words.ts";
 import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
+import { jsonText } from "../../../kubernetes/schema/json-text.ts";
+import { KUBERNETES_YAML, objectValue } from "../../../kubernetes/server/yaml-object.ts";
 
 export interface Manifest {
   /** as kubectl names it: the path as typed, "STDIN" */
@@ -47,7 +48,7 @@ async function fetched({ io }: Session, url: string): Promise<string> {
 }
 
 function documentsOf(text: string, source: string): Json[] {
-  const documents = parseAllDocuments(text, { strict: true, uniqueKeys: true, version: "1.1" });
+  const documents = parseAllDocuments(text, { strict: true, uniqueKeys: true, ...KUBERNETES_YAML });
   const found: Json[] = [];
   for (const document of Array.isArray(documents) ? (documents as readonly Document[]) : []) {
     const [error] = document.errors;
@@ -57,9 +58,7 @@ function documentsOf(text: string, source: string): Json[] {
         `error parsing ${source}: error converting YAML to JSON: yaml: ${line === undefined ? "" : `line ${line}: `}${error.message.split("\n")[0]!.replace(/ at line \d+, column \d+:?$/, "")}`,
       );
     }
-    const read = yamlValue(document, (words) => new KubectlError(`error parsing ${source}: error converting YAML to JSON: ${words}`));
-    // dates stay text: the API has no other kind
-    const value: unknown = JSON.parse(JSON.stringify(read ?? null));
+    const value = objectValue(document, (words) => new KubectlError(`error parsing ${source}: error converting YAML to JSON: ${words}`));
     if (value === null) continue;
     if (!isObject(value))
       throw new KubectlError(
@@ -95,7 +94,7 @@ function objectsOf(document: Json, source: string, check: boolean): Manifest[] {
         `error validating ${JSON.stringify(source)}: error validating data: ${lacks.length > 1 ? `[${problems}]` : problems}; if you choose to ignore these errors, turn validation off with --validate=false`,
       );
     throw new KubectlError(
-      `unable to decode ${JSON.stringify(source)}: Object '${lacks.includes("kind") ? "Kind" : "apiVersion"}' is missing in '${JSON.stringify(document)}'`,
+      `unable to decode ${JSON.stringify(source)}: Object '${lacks.includes("kind") ? "Kind" : "apiVersion"}' is missing in '${jsonText(document)}'`,
     );
   }
   if (textAt(document, "kind").endsWith("List") && Array.isArray(document["items"]))

@@ -2,6 +2,7 @@
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
 import { KubectlError } from "../failures.ts";
 import { isObject, sorted } from "../objects/json.ts";
+import { isNumeric } from "../../../kubernetes/schema/json-text.ts";
 
 type Step =
   | { readonly kind: "field"; readonly name: string }
@@ -147,8 +148,8 @@ function compare(left: unknown, operator: string, right: unknown): boolean {
     case "!=":
       return left !== right;
     default: {
-      if (typeof left !== typeof right || (typeof left !== "number" && typeof left !== "string")) return false;
-      const [a, b] = [left, right as number | string];
+      if (isNumeric(left) ? !isNumeric(right) : typeof left !== "string" || typeof right !== "string") return false;
+      const [a, b] = [left, right] as [number | string, number | string];
       return operator === "<" ? a < b : operator === ">" ? a > b : operator === "<=" ? a <= b : a >= b;
     }
   }

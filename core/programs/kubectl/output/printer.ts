@@ -8,7 +8,7 @@ import { isObject, type Json, mapsAt, nameOf, sorted } from "../objects/json.ts"
 import type { Session } from "../session.ts";
 import { GoTemplate } from "./go-template.ts";
 import { JsonPath } from "./jsonpath.ts";
-import { yamlText } from "./yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 
 export const OUTPUT_FLAGS = [
   flag.string("output", "json, yaml, name, jsonpath=, jsonpath-as-json=, jsonpath-file=, go-template=, go-template-file=", { shorthand: "o" }),

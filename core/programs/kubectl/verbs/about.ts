@@ -4,7 +4,7 @@ import { apiVersionOf, type Mapping, qualified } from "../connection/discovery.t
 import { KubectlError } from "../failures.ts";
 import { byText, mapAt, mapsAt, nameOf, textAt, textOf } from "../objects/json.ts";
 import { tableText } from "../output/tabwriter.ts";
-import { yamlText } from "../output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 
 const apiResources: KubectlCommand = {
   name: "api-resources",

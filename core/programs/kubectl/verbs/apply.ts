@@ -7,12 +7,13 @@ import type { Info } from "../objects/infos.ts";
 import { type Json, type KubeObject } from "../objects/json.ts";
 import { eachOfFiles, meant } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
-import { yamlText } from "../output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import type { Session } from "../session.ts";
 import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SELECTOR_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { annotated, LAST_APPLIED, recorded } from "./last-applied.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
 import { create, patch, validationOf } from "./write.ts";
+import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
 
 async function applyOne(session: Session, info: Info, print: (info: Info, object: Json, done: string) => void): Promise<void> {
   const { flags, client } = session;
@@ -49,7 +50,7 @@ async function applyOne(session: Session, info: Info, print: (info: Info, object
       `Warning: resource ${info.mapping.plural}/${info.name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`,
     );
   }
-  const made = threeWayPatch(last === undefined ? {} : (JSON.parse(last) as Json), wanted, live);
+  const made = threeWayPatch(last === undefined ? {} : (jsonValue(last) as Json), wanted, live);
   if (Object.keys(made.patch).length === 0) print(info, live, "unchanged");
   else print(info, dry === "client" ? live : await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) }), "configured");
 }
@@ -76,7 +77,7 @@ const viewLastApplied: KubectlCommand = {
     for (const { name, object } of infos) {
       const last = object.metadata.annotations?.[LAST_APPLIED];
       if (last === undefined) throw new KubectlError(`no last-applied-configuration annotation found on resource: ${name}`);
-      session.print(session.flags.string("output") === "json" ? `${goJson(JSON.parse(last), "  ")}\n` : yamlText(JSON.parse(last)));
+      session.print(session.flags.string("output") === "json" ? `${goJson(jsonValue(last), "  ")}\n` : yamlText(jsonValue(last)));
     }
     return undefined;
   },

@@ -1,6 +1,5 @@
 /** Verbs that change what stands on the server: scale, autoscale, patch, replace. */
 import { isDeepStrictEqual } from "node:util";
-import { parse } from "yaml";
 import { jsonMerge, jsonPatch } from "../../../kubernetes/schema/json-patches.ts";
 import { strategicMerge } from "../../../kubernetes/schema/strategic-merge.ts";
 import { flag, type KubectlCommand } from "../command.ts";
@@ -14,6 +13,7 @@ import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG, V
 import { recorded, saved } from "./last-applied.ts";
 import { change, create, patch, type PatchKind, validationOf, writeQuery } from "./write.ts";
 import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
+import { parseObjectYaml } from "../../../kubernetes/server/yaml-object.ts";
 
 const scale: KubectlCommand = {
   name: "scale",
@@ -141,7 +141,7 @@ const patchVerb: KubectlCommand = {
     if (text === "") throw new KubectlError("must specify --patch or --patch-file containing the contents of the patch");
     let body: unknown;
     try {
-      body = parse(text);
+      body = parseObjectYaml(text);
     } catch (error) {
       throw new KubectlError(`unable to parse ${JSON.stringify(text)}: yaml: ${(error as Error).message.split("\n")[0]!}`);
     }

@@ -6,19 +6,20 @@ import { failureText, isReason, KubectlError } from "../failures.ts";
 import { ensureNamespace, type Info } from "../objects/infos.ts";
 import type { Json, KubeObject } from "../objects/json.ts";
 import { readManifests } from "../objects/manifests.ts";
-import { yamlText } from "../output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import type { Session } from "../session.ts";
 import { LAST_APPLIED } from "./last-applied.ts";
 import { FILE_FLAGS } from "./flags.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
 import { create, patch } from "./write.ts";
+import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
 
 const DRY = { dryRun: "All" };
 
 async function liveAndMerged(session: Session, info: Info): Promise<[KubeObject | undefined, KubeObject]> {
   try {
     const live = await session.client.get<KubeObject>(pathOf(info.mapping, info.namespace, info.name));
-    const last = JSON.parse(live.metadata.annotations?.[LAST_APPLIED] ?? "{}") as Json;
+    const last = jsonValue(live.metadata.annotations?.[LAST_APPLIED] ?? "{}") as Json;
     // what was applied last has annotations, if only empty ones, which must not be taken for dropped
     const made = threeWayPatch(last, { ...info.object, metadata: { annotations: {}, ...info.object.metadata } }, live);
     return [live, await patch(session, info, made.kind, made.patch, DRY)];

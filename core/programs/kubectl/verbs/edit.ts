@@ -1,17 +1,17 @@
 /** `kubectl edit`: an object goes to the editor and back, until the server takes it. */
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
-import { parse } from "yaml";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { objectName } from "../connection/discovery.ts";
 import { KubectlError, StatusError, throwAll } from "../failures.ts";
 import { isObject, sorted, withAt } from "../objects/json.ts";
 import { meant } from "../objects/targets.ts";
-import { yamlText } from "../output/yaml.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { FILE_FLAGS, manager, RECORD_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { recorded } from "./last-applied.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
 import { patch, validationOf } from "./write.ts";
+import { parseObjectYaml } from "../../../kubernetes/server/yaml-object.ts";
 
 const HEAD =
   "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant failures.\n#\n";
@@ -64,7 +64,7 @@ export const edit: KubectlCommand = {
         }
         text = plain;
         try {
-          const wanted: unknown = parse(plain);
+          const wanted: unknown = parseObjectYaml(plain);
           if (!isObject(wanted)) throw new KubectlError("the edited file is no object");
           const made = threeWayPatch(clean, recorded(session, wanted), clean);
           await patch(session, info, made.kind, made.patch, { fieldValidation: validationOf(session) });

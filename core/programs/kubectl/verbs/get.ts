@@ -12,6 +12,7 @@ import { formatOf, GET_FORMATS, OUTPUT_FLAGS, printerOf } from "../output/printe
 import { tableText } from "../output/tabwriter.ts";
 import type { Session } from "../session.ts";
 import { KUSTOMIZE_FLAG } from "./flags.ts";
+import { isNumeric } from "../../../kubernetes/schema/json-text.ts";
 
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json";
 
@@ -312,7 +313,7 @@ function sortObjects<T>(rows: readonly T[], path: JsonPath, of: (row: T) => unkn
     throw new KubectlError(`couldn't find any field with path "${path.template}" in the list of objects`);
   const compare = (a: unknown, b: unknown): number => {
     if (a === undefined || b === undefined) return a === b ? 0 : a === undefined ? -1 : 1;
-    if (typeof a === "number" && typeof b === "number") return a - b;
+    if (isNumeric(a) && isNumeric(b)) return Number(a > b) - Number(a < b);
     const [one, other] = [parseQuantity(textOf(a)), parseQuantity(textOf(b))];
     if (one !== undefined && other !== undefined) return Number(one.nanos - other.nanos);
     return textOf(a).localeCompare(textOf(b), "en", { numeric: true });

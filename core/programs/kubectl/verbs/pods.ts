@@ -11,6 +11,7 @@ import type { Session } from "../session.ts";
 import { ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, manager, numberOrName, pairsOf, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG } from "./flags.ts";
 import { saved } from "./last-applied.ts";
 import { create } from "./write.ts";
+import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
 
 const MAKING_FLAGS = [...OUTPUT_FLAGS, DRY_RUN_FLAG, RECORD_FLAG, SAVE_FLAG, flag.string("overrides", "JSON that is merged into what is made")];
 
@@ -23,7 +24,7 @@ const serviceOf = (metadata: Json, spec: Json): Json => ({ apiVersion: "v1", kin
 
 function overridden({ flags }: Session, object: Json): Json {
   try {
-    return flags.string("overrides") === "" ? object : (jsonMerge(object, JSON.parse(flags.string("overrides"))) as Json);
+    return flags.string("overrides") === "" ? object : (jsonMerge(object, jsonValue(flags.string("overrides"))) as Json);
   } catch {
     throw new KubectlError("Invalid JSON Patch");
   }

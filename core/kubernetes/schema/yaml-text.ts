@@ -2,7 +2,7 @@
  * YAML as kubectl prints it (sigs.k8s.io/yaml over goyaml.v2, a libyaml): names in natural order, lists not indented, text that could be
  * read as something else in double quotes, long lines folded after 80 columns.
  */
-import { isObject } from "../objects/json.ts";
+import { isObject } from "./read.ts";
 
 const WIDTH = 80;
 const SIMPLE_KEY_MAX = 128;
@@ -71,6 +71,8 @@ function resolves(text: string): boolean {
   const plain = text.replaceAll("_", "");
   return (
     /^[-+]?(0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9]\d*)$/.test(plain) ||
+    // text to Go, but a number to other readers of YAML 1.1
+    /^[-+]?0[xb]_+$/.test(text) ||
     /^[-+]?(\.\d+|\d+(\.\d*)?)([eE][-+]?\d+)?$/.test(plain) ||
     /^[-+]?\d[\d_]*(:[0-5]?\d)+(\.[\d_]*)?$/.test(text) ||
     /^\d{4}-\d{1,2}-\d{1,2}([Tt]\d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?(Z|[-+]\d\d:\d\d)| \d{1,2}:\d{1,2}:\d{1,2}(\.\d+)?)?$/.test(text)
@@ -111,7 +113,8 @@ function looksOf(chars: readonly string[]): Looks {
     if (index === 0 && "?-".includes(char) && blankNext) indicators = true;
     if (char === ":" && blankNext) indicators = true;
     if (char === "#" && index > 0 && (before === " " || before === "\t" || isBreak(before))) indicators = true;
-    if (!printable(char)) special = true;
+    // a reader takes U+2028 and U+2029 for line breaks, which only an escape keeps in every position
+    if (!printable(char) || (isBreak(char) && char !== "\n")) special = true;
     if (isBreak(char)) breaks = true;
     if (char === " ") {
       if (previousBreak) breakSpace = true;
