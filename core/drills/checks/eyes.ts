@@ -1,7 +1,7 @@
 /** What checks look through: the cluster as any client sees it, and the hosts' files and services. Nothing of what was typed. */
 import type { SnapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import type { UnitStatus } from "../../hosts/shell/world.ts";
+import type { ProcessRow, UnitStatus } from "../../hosts/shell/world.ts";
 import type { Availability } from "../run/availability.ts";
 import type { Danger } from "../run/dangers.ts";
 import type { AccessControl } from "./access-control.ts";
@@ -69,7 +69,9 @@ export interface Eyes {
   /** hex; the cluster that was there when the learner began, "" where there was none */
   readonly firstCluster: string;
   /** a linearizable read of whoever serves. @throws Error when nobody does */
-  range(key: string, prefix: boolean): Promise<{ readonly kvs: readonly KeyValue[]; readonly revision: number }>;
+  range(key: string, prefix: boolean, revision?: number): Promise<{ readonly kvs: readonly KeyValue[]; readonly revision: number }>;
+  /** whether a read at that revision fails as compacted. @throws Error when no member responds */
+  isCompacted(revision: number): Promise<boolean>;
   /** @throws Error when nobody serves */
   members(): Promise<readonly MemberRow[]>;
   /** of the member on this host */
@@ -88,13 +90,22 @@ export interface Eyes {
   unit(host: string, name: string): UnitStatus | undefined;
   /** flags of the etcd that runs there */
   settings(host: string): ReadonlyMap<string, string> | undefined;
+  processes(host: string): readonly ProcessRow[];
+  /** a path of the host without symbolic links, dots and extra slashes */
+  resolvePath(host: string, path: string): string;
+  /** the host that `from` reaches under a name or an address */
+  hostAt(from: string, name: string): string | undefined;
+  /** why /readyz of the host's API server fails for a client that verifies its certificate; undefined if it is ready */
+  apiserverProblem(host: string): Promise<string | undefined>;
+  /** why the kubelet would not run after a reboot; undefined if it would */
+  kubeletBootProblem(host: string): string | undefined;
   run(host: string, line: string): Promise<CommandResult>;
   /** undefined where no faults come */
   chaos(): ChaosState | undefined;
   /** dangerous acts seen so far */
   dangers(): readonly Danger[];
   /** of the running API servers and members. @throws Error when no API server can be asked */
-  accessControl(): Promise<AccessControl>;
+  accessControl(etcdOnly?: boolean): Promise<AccessControl>;
   /** before setup.sh and at the hand-over, as far as an API server could be asked then */
   readonly initialAccessControl: readonly AccessControl[];
 }

@@ -21,4 +21,4 @@ export function words(value: unknown): string {
 export const wordIn = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 export const placed = (namespace: string | undefined): string => (namespace === undefined ? "" : ` -n ${wordIn(namespace)}`);
 /** The last line of what a command said is its reason. */
-export const complaint = ({ out, err }: CommandResult): string => short((err.trim() || out.trim()).split("\n").at(-1) ?? "");
+export const complaint = ({ out, err }: CommandResult): string => short((err.trim() || out.trim()).split("\n").at(-1) || "no response in time");

@@ -81,8 +81,8 @@ export function readChecks(
   return checks;
 }
 
-export function marksOf({ args }: CheckSpec): string[] {
+export function marksOf({ kind, args }: CheckSpec): string[] {
   const marks = ["before", "after"].filter((name) => args.has(name)).map((name) => args.text(name));
-  if (args.has("revision-at-least") && args.text("revision-at-least").startsWith("@")) marks.push(args.text("revision-at-least").slice(1));
+  for (const [name, type] of Object.entries(kind.takes)) if (type === "revision" && args.text(name).startsWith("@")) marks.push(args.text(name).slice(1));
   return marks;
 }

@@ -82,7 +82,7 @@ export class ApiProbe implements Availability {
 }
 
 /** A failed /readyz lists all of its checks; only the failed ones matter. */
-function reasonOf(server: string, { message }: Error): string {
+export function reasonOf(server: string, { message }: Error): string {
   const failed = [...message.matchAll(/\[-\]([\w/-]+) failed/g)].map(([, name]) => name);
   return failed.length > 0 ? `${server} is not ready (failed checks: ${failed.join(", ")})` : message;
 }

@@ -9,13 +9,15 @@ import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../ground/proto/prefix-end.ts";
 import { ShellSession } from "../../hosts/shell/shell-session.ts";
 import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
-import { UnitError, type UnitStatus } from "../../hosts/shell/world.ts";
+import { type ProcessRow, UnitError, type UnitStatus } from "../../hosts/shell/world.ts";
 import type { ChaosState, CommandResult, Eyes, FolderEntry, MemberRow, MemberStatus } from "../checks/eyes.ts";
 import type { AccessControl } from "../checks/access-control.ts";
 import type { Availability } from "./availability.ts";
 import type { Danger } from "./dangers.ts";
-import { KubernetesClients } from "./kubernetes-clients.ts";
-import { observeAccessControl } from "./observe-access-control.ts";
+import { reasonOf } from "./api-probe.ts";
+import { kubeletBootProblem } from "./kubelet-boot.ts";
+import { apiserverUrl, KubernetesClients } from "./kubernetes-clients.ts";
+import { memberExposures, observeAccessControl } from "./observe-access-control.ts";
 import type { Ledger } from "./ledger.ts";
 import { clientOf } from "./host-client.ts";
 import { withOwnKubectl } from "../../hosts/shell/programs.ts";
@@ -85,29 +87,42 @@ export class LabEyes implements Eyes {
     this.kubernetes.close();
   }
 
-  accessControl(): Promise<AccessControl> {
-    return observeAccessControl(this.options.lab.hosts, this.kubernetes);
+  accessControl(etcdOnly = false): Promise<AccessControl> {
+    const { hosts } = this.options.lab;
+    return etcdOnly ? Promise.resolve({ exposures: hosts.flatMap(memberExposures), bindings: new Set() }) : observeAccessControl(hosts, this.kubernetes);
   }
 
   client(host: string): Client {
     return this.clients.get(host)!;
   }
 
-  async range(key: string, prefix: boolean): Promise<{ kvs: readonly KeyValue[]; revision: number }> {
+  async range(key: string, prefix: boolean, at = 0): Promise<{ kvs: readonly KeyValue[]; revision: number }> {
     const start = Buffer.from(key);
     if (!prefix) {
-      const answer = await this.ask((client) => client.range({ key: start }, { timeoutMs: ASK_MS }));
+      const answer = await this.ask((client) => client.range({ key: start, revision: at }, { timeoutMs: ASK_MS }));
       return { kvs: answer.kvs, revision: answer.header?.revision ?? 0 };
     }
     const kvs: KeyValue[] = [];
     let from = start;
-    for (let revision = 0; ;) {
+    for (let revision = at; ;) {
       const page = await this.ask((client) => client.range({ key: from, rangeEnd: prefixEnd(start), limit: PAGE, revision }, { timeoutMs: ASK_MS }));
       revision = revision === 0 ? (page.header?.revision ?? 0) : revision;
       kvs.push(...page.kvs);
       if (!page.more) return { kvs, revision };
       from = Buffer.concat([page.kvs.at(-1)!.key, Buffer.from([0])]);
     }
+  }
+
+  isCompacted(revision: number): Promise<boolean> {
+    return this.ask((client) =>
+      client.range({ key: Buffer.from("health"), revision }, { timeoutMs: ASK_MS }).then(
+        () => false,
+        (error: unknown) => {
+          if (error instanceof Error && error.message.includes("required revision has been compacted")) return true;
+          throw error;
+        },
+      ),
+    );
   }
 
   async members(): Promise<readonly MemberRow[]> {
@@ -198,6 +213,43 @@ export class LabEyes implements Eyes {
 
   settings(host: string): ReadonlyMap<string, string> | undefined {
     return this.options.lab.machine(host).member.settings;
+  }
+
+  processes(host: string): readonly ProcessRow[] {
+    return this.options.lab.machine(host).processes();
+  }
+
+  resolvePath(host: string, path: string): string {
+    const { files } = this.options.lab.machine(host);
+    return files.shown(files.real(path)).replace(/(?<=.)\/+$/, "");
+  }
+
+  hostAt(from: string, name: string): string | undefined {
+    const { addressBook } = this.options.lab.machine(from);
+    try {
+      const { host } = addressBook.resolve({ host: name, port: 0 });
+      return this.options.lab.hosts.find(({ address }) => address === host)?.name;
+    } catch {
+      // a name that does not resolve is no host
+      return undefined;
+    }
+  }
+
+  async apiserverProblem(name: string): Promise<string | undefined> {
+    const host = this.options.lab.machine(name);
+    const server = apiserverUrl(host);
+    if (server === undefined) return "it is not listening";
+    try {
+      await this.kubernetes.of(host, server).call("GET", "/readyz");
+      return undefined;
+    } catch (error) {
+      return reasonOf(server, error as Error);
+    }
+  }
+
+  kubeletBootProblem(host: string): string | undefined {
+    const { files, services } = this.options.lab.machine(host);
+    return kubeletBootProblem(files, services);
   }
 
   async run(host: string, line: string): Promise<CommandResult> {

@@ -3,6 +3,7 @@ import { ApiError } from "../../kubernetes/server/api-error.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import { at, listAt } from "../../kubernetes/server/kube-object.ts";
 import { type AccessControl, type Exposure, rbacExposures } from "../checks/access-control.ts";
+import { flagValues } from "../checks/processes.ts";
 import { apiserverProcesses, apiserverUrl, type Host, type KubernetesClients } from "./kubernetes-clients.ts";
 
 const RBAC = "/apis/rbac.authorization.k8s.io/v1";
@@ -17,7 +18,7 @@ const UNKNOWN_USER_REVIEW = {
 export async function observeAccessControl(hosts: readonly Host[], clients: KubernetesClients): Promise<AccessControl> {
   const exposures = hosts.flatMap((host) => [
     ...apiserverProcesses(host).flatMap(({ command }) => apiserverExposures(host.name, command)),
-    ...(host.member.runs ? etcdExposures(host.name, host.member.settings ?? new Map<string, string>()) : []),
+    ...memberExposures(host),
   ]);
   const answers = await Promise.all(hosts.map((host) => ask(host, clients)));
   const observed = answers.filter((answer) => typeof answer === "object");
@@ -26,6 +27,10 @@ export async function observeAccessControl(hosts: readonly Host[], clients: Kube
   // all API servers of a cluster report the same bindings
   const unique = new Map([...exposures, ...observed.flatMap((one) => one.exposures)].map((exposure) => [`${exposure.id} ${exposure.text}`, exposure]));
   return { exposures: [...unique.values()], bindings: observed[0].bindings };
+}
+
+export function memberExposures({ name, member }: Host): Exposure[] {
+  return member.runs ? etcdExposures(name, member.settings ?? new Map<string, string>()) : [];
 }
 
 /** @returns undefined if no API server listens on the host, and the reason if it does not answer */
@@ -55,7 +60,7 @@ async function items(client: KubeClient, ...resources: readonly string[]): Promi
 
 /** @param command the command line of a running kube-apiserver */
 export function apiserverExposures(host: string, command: string): Exposure[] {
-  const values = (flag: string): string[] => [...command.matchAll(new RegExp(` --${flag}(?:=| (?!-)|(?= |$))(\\S*)`, "g"))].map(([, value]) => value!);
+  const values = (flag: string): string[] => flagValues(command, flag);
   const list = (flag: string): string[] =>
     values(flag)
       .flatMap((value) => value.split(","))

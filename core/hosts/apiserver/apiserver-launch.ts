@@ -86,7 +86,7 @@ export function realApiserverArgs(args: readonly string[], tree: HostFiles, cwd:
     else if (name === "bind-address") real.push(`--${name}=${bound(value, book, isOurs)}`);
     // certificate,key:names
     else if (name === "tls-sni-cert-key") real.push(`--${name}=${value.replace(/^[^:]+/, (files) => files.replace(/[^,]+/g, (file) => tree.real(file, cwd)))}`);
-    else real.push(`--${name}=${value === "" ? "" : tree.real(value, cwd)}`);
+    else real.push(`--${name}=${value === "" || (name === "audit-log-path" && value === "-") ? value : tree.real(value, cwd)}`);
   }
   // a question for its version or its flags needs none of these
   if (real.length === 0 || said.has("help") || said.has("version") || real.includes("-h")) return real;

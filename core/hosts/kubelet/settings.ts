@@ -37,8 +37,14 @@ export function readConfig(text: string): unknown {
 
 export const folderIn = (config: unknown): string => textAt(config, "staticPodPath").replace(/(?<=.)\/+$/, "");
 
+/** The lines of /proc/swaps, with its header. */
+const swapTable = (tree: FileTree): string[] => (existsSync(tree.real(SWAPS)) ? readFileSync(tree.real(SWAPS), "utf8").trim().split("\n") : []);
+
+export const toleratesSwap = (flags: ReadonlyMap<string, string>, config: unknown): boolean =>
+  flags.get("fail-swap-on") === "false" || at(config, "failSwapOn") === false;
+
 /** @throws StartProblem */
-export function kubeletSettings(args: readonly string[], tree: FileTree, runtimeRuns: boolean): KubeletSettings {
+export function kubeletSettings(args: readonly string[], tree: FileTree, runtimeRuns: boolean, swaps = swapTable(tree)): KubeletSettings {
   const flags = partFlags("kubelet", args);
   const file = flags.get("config");
   let config: unknown;
@@ -60,8 +66,7 @@ export function kubeletSettings(args: readonly string[], tree: FileTree, runtime
     throw new StartProblem(
       `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${socket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket.replace("unix://", "")}: connect: no such file or directory"`,
     );
-  const swaps = existsSync(tree.real(SWAPS)) ? readFileSync(tree.real(SWAPS), "utf8").trim().split("\n") : [];
-  if (swaps.length > 1 && flags.get("fail-swap-on") !== "false" && at(config, "failSwapOn") !== false)
+  if (swaps.length > 1 && !toleratesSwap(flags, config))
     throw new StartProblem(
       `failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false. /proc/swaps contained: [${swaps.join(" ")}]`,
     );

@@ -1,29 +1,40 @@
+import { posix } from "node:path";
 import { parse } from "yaml";
+import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { isWithin, mountsOf } from "../containers.ts";
+import type { Eyes } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
-import { complaint, valueAt, words } from "../kubectl.ts";
-import { bad, type Evaluate, good } from "../verdict.ts";
-import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
+import { bad, type Evaluate, good, list } from "../verdict.ts";
 
 const MANIFESTS = "/etc/kubernetes/manifests";
 
-/** The manifest as the kubelet reads it, and whether a container of that name runs. */
+/** The runtime knows a mount by its path; only the manifest has the volume's name. */
+function mountPathsOf(eyes: Eyes, host: string, name: string, volume: string): string[] {
+  const manifest: unknown = parse(eyes.file(host, `${MANIFESTS}/${name}.yaml`)?.toString() ?? "");
+  return listAt(manifest, "spec.containers")
+    .flatMap((container) => listAt(container, "volumeMounts"))
+    .filter((mount) => textAt(mount, "name") === volume)
+    .map((mount) => posix.resolve("/", textAt(mount, "mountPath")));
+}
+
 const evaluate: Evaluate = async (args, eyes) => {
   const [host, name] = [args.text("host"), args.text("name")];
-  const text = eyes.file(host, `${MANIFESTS}/${name}.yaml`);
-  const wanted = args.has("running") ? args.flag("running") : true;
-  if (text === undefined && wanted) return bad(`${host} has no manifest for ${name}`);
-  if (text !== undefined && args.has("volume")) {
-    const volumes = valueAt(parse(decodeYaml(text)), "spec.volumes");
-    const volume = (Array.isArray(volumes) ? (volumes as unknown[]) : []).find((one) => valueAt(one, "name") === args.text("volume"));
-    const path = words(valueAt(volume, "hostPath.path"));
-    if (args.has("at") && path !== args.text("at"))
-      return bad(`volume ${args.text("volume")} of ${name} on ${host} is the host path ${path}; it should be ${args.text("at")}`);
-  }
-  const answer = await eyes.run(host, `crictl ps --name '^${name}$' --state Running -q`);
-  if (answer.status !== 0) return bad(`crictl failed on ${host}: ${complaint(answer)}`);
-  const running = answer.out.trim() !== "";
-  const said = `${name} ${running ? "is running" : "is not running"} on ${host}`;
-  return running === wanted ? good(said) : bad(said);
+  const mounts = await mountsOf(eyes, host, name);
+  const state = `${name} ${mounts === undefined ? "is not running" : "is running"} on ${host}`;
+  const wanted = !args.has("running") || args.flag("running");
+  if (mounts === undefined) return wanted ? bad(`${state}; see ${MANIFESTS}, crictl ps -a and the kubelet's journal`) : good(state);
+  if (!wanted) return bad(state);
+  if (!args.has("at")) return good(state);
+  const directory = eyes.resolvePath(host, args.text("at"));
+  const named = args.has("volume") ? mountPathsOf(eyes, host, name, args.text("volume")) : undefined;
+  const sources = mounts
+    .filter(({ containerPath, hostPath }) => hostPath !== "" && (named?.includes(containerPath) ?? true))
+    .map(({ hostPath }) => eyes.resolvePath(host, hostPath));
+  const mounted = sources.some((source) => (named === undefined ? isWithin(directory, source) : source === directory));
+  const subject = `the running ${name} container on ${host}`;
+  if (mounted) return good(`${subject} has the host's ${directory} mounted`);
+  const volume = args.has("volume") ? ` as volume ${args.text("volume")}` : "";
+  return bad(`${subject} mounts ${sources.length === 0 ? "no host path" : list(sources)}${volume}; it should mount ${directory}`);
 };
 
 export const kind: CheckKind = {

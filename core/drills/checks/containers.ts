@@ -1,0 +1,35 @@
+/** The running containers of a host, as the container runtime reports them. A manifest only says what is meant to run. */
+import { posix } from "node:path";
+import { listAt, textAt } from "../../kubernetes/server/kube-object.ts";
+import type { Eyes } from "./eyes.ts";
+import { complaint, wordIn } from "./kubectl.ts";
+
+export interface ContainerMount {
+  readonly containerPath: string;
+  readonly hostPath: string;
+}
+
+/** @returns undefined if no container of that name is running @throws Error when crictl fails */
+export async function mountsOf(eyes: Eyes, host: string, container: string): Promise<readonly ContainerMount[] | undefined> {
+  const crictl = async (args: string): Promise<string> => {
+    const answer = await eyes.run(host, `crictl ${args}`);
+    if (answer.status !== 0) throw new Error(`crictl failed on ${host}: ${complaint(answer)}`);
+    return answer.out.trim();
+  };
+  const [id = ""] = (await crictl(`ps --name ${wordIn(`^${container}$`)} --state Running -q`)).split("\n");
+  if (id === "") return undefined;
+  return listAt(JSON.parse(await crictl(`inspect ${id}`)), "status.mounts").map((mount) => ({
+    containerPath: posix.resolve("/", textAt(mount, "containerPath")),
+    hostPath: textAt(mount, "hostPath"),
+  }));
+}
+
+/** Whether `path` is `directory` or is below it. Both are absolute and normalized. */
+export const isWithin = (path: string, directory: string): boolean => !/^\.\.(\/|$)/.test(posix.relative(directory, path));
+
+/** The host's path for a path in the container; undefined if no volume holds it. */
+export function hostPathOf(mounts: readonly ContainerMount[], path: string): string | undefined {
+  const absolute = posix.resolve("/", path);
+  const [mount] = mounts.filter(({ containerPath }) => isWithin(absolute, containerPath)).sort((a, b) => b.containerPath.length - a.containerPath.length);
+  return mount === undefined || mount.hostPath === "" ? undefined : posix.join(mount.hostPath, posix.relative(mount.containerPath, absolute));
+}

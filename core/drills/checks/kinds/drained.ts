@@ -1,0 +1,46 @@
+import { decodeStored, type KubeObject, MIRROR } from "../../../kubernetes/schema/index.ts";
+import { at, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import type { Eyes } from "../eyes.ts";
+import type { CheckKind } from "../kind.ts";
+import { bad, type Evaluate, good, plural } from "../verdict.ts";
+
+/** The versions of a Node in etcd, newest first, as far back as the last compaction. */
+async function* historyOf(node: string, eyes: Eyes): AsyncGenerator<{ readonly object: KubeObject; readonly revision: number }> {
+  const key = `/registry/minions/${node}`;
+  let [kv] = (await eyes.range(key, false)).kvs;
+  while (kv !== undefined) {
+    yield { object: decodeStored(kv.value), revision: kv.modRevision };
+    if (await eyes.isCompacted(kv.modRevision - 1)) return;
+    [kv] = (await eyes.range(key, false, kv.modRevision - 1)).kvs;
+  }
+}
+
+/** A drain leaves static pods and the pods of DaemonSets. */
+const isEvictable = (pod: KubeObject): boolean =>
+  pod.metadata.annotations?.[MIRROR] === undefined &&
+  pod.metadata.deletionTimestamp === undefined &&
+  textAt(pod, "status.phase") === "Running" &&
+  !listAt(pod, "metadata.ownerReferences").some((owner) => textAt(owner, "kind") === "DaemonSet");
+
+/** A node can be drained for less than a second, so this reads etcd's history instead of sampling. */
+const evaluate: Evaluate = async (args, eyes) => {
+  const [node, version] = [args.text("node"), args.text("kubelet")];
+  const event = `its kubelet was upgraded to ${version}`;
+  const advice = "install the old kubelet again and upgrade it after kubectl drain";
+  let upgradedAt: number | undefined;
+  for await (const { object, revision } of historyOf(node, eyes)) {
+    const found = textAt(object, "status.nodeInfo.kubeletVersion");
+    if (found === version) upgradedAt = revision;
+    else if (upgradedAt === undefined) return bad(`the kubelet of ${node} is ${found}; drain the node, then upgrade the kubelet`);
+    // a script can uncordon the node before the new kubelet reports, so any cordon under the old version counts
+    else if (at(object, "spec.unschedulable") === true) {
+      const pods = (await eyes.range("/registry/pods/", true, upgradedAt)).kvs.map(({ value }) => decodeStored(value));
+      const left = pods.filter((pod) => textAt(pod, "spec.nodeName") === node && isEvictable(pod));
+      if (left.length === 0) return good(`${node} was drained before ${event}`);
+      return bad(`${node} still ran ${plural(left.length, "pod")}, such as ${left[0]!.metadata.name!}, when ${event}; ${advice}`);
+    }
+  }
+  return bad(upgradedAt === undefined ? `there is no node ${node}` : `${node} was not drained before ${event}; ${advice}`);
+};
+
+export const kind: CheckKind = { name: "drained", takes: { node: "text!", kubelet: "text!" }, needs: "kubernetes", slow: true, evaluate };

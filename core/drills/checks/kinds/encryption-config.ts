@@ -1,0 +1,66 @@
+import { parse } from "yaml";
+import { parseEncryptionConfig } from "../../../kubernetes/server/encryption-config.ts";
+import { isMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { hostPathOf, mountsOf } from "../containers.ts";
+import type { CheckKind } from "../kind.ts";
+import { changedSince, flagValues, processOf } from "../processes.ts";
+import { bad, type Evaluate, good } from "../verdict.ts";
+
+function keysIn(config: unknown): unknown[] {
+  return listAt(config, "resources")
+    .flatMap((rule) => listAt(rule, "providers"))
+    .flatMap((provider) => (isMap(provider) ? Object.values(provider) : []))
+    .flatMap((settings) => listAt(settings, "keys"));
+}
+
+/** The name of the key that encrypts new Secrets; undefined if they are stored in plain text. */
+function writeKeyOf(text: string): string | undefined {
+  const sealed = parseEncryptionConfig(text)({ group: "", plural: "secrets" }).seal(Buffer.from("sample"), "/registry/secrets/default/sample");
+  return /^k8s:enc:\w+:v1:([^:]+):/.exec(sealed.toString("latin1"))?.[1];
+}
+
+/** Reads the file that the running API server names, wherever that is. */
+const evaluate: Evaluate = async (args, eyes) => {
+  const host = args.text("host");
+  const process = processOf(eyes, host, "kube-apiserver");
+  if (process === undefined) return bad(`no API server is running on ${host}`);
+  const named = flagValues(process.command, "encryption-provider-config").at(-1);
+  if (named === undefined) return bad(`the API server on ${host} runs without --encryption-provider-config`);
+  const mounts = eyes.unit(host, "kubelet") === undefined ? undefined : await mountsOf(eyes, host, "kube-apiserver");
+  const path = mounts === undefined ? named : hostPathOf(mounts, named);
+  const text = path === undefined ? undefined : eyes.file(host, path)?.toString();
+  if (path === undefined || text === undefined) return bad(`the API server on ${host} cannot start again: it names ${named}, which does not exist`);
+  const facts: string[] = [];
+  if (args.has("without-secret")) {
+    const secret = Buffer.from(args.text("without-secret"), "base64");
+    const key = keysIn(parse(text)).find((one) => Buffer.from(textAt(one, "secret"), "base64").equals(secret));
+    if (key !== undefined) return bad(`the key ${textAt(key, "name")} in ${path} still has the old secret`);
+    facts.push("does not contain the old secret");
+  }
+  if (args.has("without-key")) {
+    if (keysIn(parse(text)).some((key) => textAt(key, "name") === args.text("without-key")))
+      return bad(`${path} still has the key ${args.text("without-key")}`);
+    facts.push(`has no key ${args.text("without-key")}`);
+  }
+  if (args.has("writes-with")) {
+    const key = writeKeyOf(text);
+    if (key !== args.text("writes-with"))
+      return bad(
+        `with ${path}, new Secrets are ${key === undefined ? "not encrypted" : `encrypted with ${key}`}; ${args.text("writes-with")} should come first`,
+      );
+    facts.push(`encrypts new Secrets with ${key}`);
+  }
+  if (args.flag("loaded")) {
+    if (changedSince(eyes, host, path, process)) return bad(`${path} was changed after the API server on ${host} started; restart the API server`);
+    facts.push("has not changed since the API server started");
+  }
+  return good(`${path} ${facts.join(" and ") || "is the API server's encryption configuration"}`);
+};
+
+export const kind: CheckKind = {
+  name: "encryption-config",
+  takes: { host: "host!", "writes-with": "text", "without-key": "text", "without-secret": "text", loaded: "boolean" },
+  needs: "kubernetes",
+  slow: true,
+  evaluate,
+};

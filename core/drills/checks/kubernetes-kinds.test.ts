@@ -1,0 +1,254 @@
+/** The kinds of check that examine a control plane, against a described system. test/drills runs them against real labs. */
+import { posix } from "node:path";
+import { describe, expect, it } from "vitest";
+import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { Ledger } from "../run/ledger.ts";
+import { Args, problemsOfArgs } from "./args.ts";
+import { checkKinds, evaluate } from "./evaluate.ts";
+import type { CommandResult, Eyes } from "./eyes.ts";
+
+const HOSTS = ["m1", "m2", "m3"];
+const STARTED_AT = 1000;
+
+/** @returns the reason, after "passed: " or "failed: " */
+async function check(name: string, values: Record<string, unknown>, seen: Partial<Eyes>): Promise<string> {
+  const kind = checkKinds.get(name)!;
+  expect(problemsOfArgs(kind, values, HOSTS)).toEqual([]);
+  const defaults: Partial<Eyes> = {
+    hosts: HOSTS,
+    resolvePath: (_host, path) => posix.resolve(path),
+    hostAt: (_from, host) => HOSTS.find((one) => host === one || host === `10.0.0.${one.slice(1)}`),
+  };
+  const { passed, reason } = await evaluate({ id: "a", name: "a", kind, args: new Args(values), once: false }, { ...defaults, ...seen } as Eyes);
+  return `${passed ? "passed" : "failed"}: ${reason}`;
+}
+
+const printing = (out: string): Promise<CommandResult> => Promise.resolve({ status: 0, out, err: "" });
+const stored = (key: string, value: string, modRevision = 1): KeyValue => ({ key: Buffer.from(key), value: Buffer.from(value), modRevision }) as KeyValue;
+const running = (...commands: string[]): Partial<Eyes> => ({
+  processes: () => commands.map((command) => ({ pid: 1, user: "root", state: "S", startedAt: STARTED_AT, command })),
+});
+const container = (mounts: Record<string, string>): Partial<Eyes> => ({
+  run: (_host, line) =>
+    printing(
+      line.startsWith("crictl ps")
+        ? "abc\n"
+        : JSON.stringify({ status: { mounts: Object.entries(mounts).map(([containerPath, hostPath]) => ({ containerPath, hostPath })) } }),
+    ),
+});
+const file = (path: string, text: string, changedAt = STARTED_AT - 1): Partial<Eyes> => ({
+  file: (_host, asked) => (asked === path ? Buffer.from(text) : undefined),
+  folder: () => [{ name: posix.basename(path), changedAt }],
+});
+
+describe("static-pod", () => {
+  const restored = { host: "m1", name: "etcd", at: "/var/lib/new" };
+
+  it.each(["/var/lib/new/", "/var//lib/./new", "/var/lib"])("accepts the mount %s", async (hostPath) => {
+    expect(await check("static-pod", restored, container({ "/data": hostPath }))).toMatch(/^passed/);
+  });
+
+  it("judges the running container, not an edited manifest", async () => {
+    const manifest = file(
+      "/etc/kubernetes/manifests/etcd.yaml",
+      "spec: {containers: [{volumeMounts: [{name: data, mountPath: /data/}]}], volumes: [{name: data, hostPath: {path: /var/lib/new}}]}",
+    );
+    const look = (mounts: Record<string, string>): Promise<string> =>
+      check("static-pod", { ...restored, volume: "data" }, { ...manifest, ...container(mounts) });
+    expect(await look({ "/data": "/var/lib/ne", "/other": "/var/lib/new" })).toBe(
+      "failed: the running etcd container on m1 mounts /var/lib/ne as volume data; it should mount /var/lib/new",
+    );
+    expect(await look({ "/data": "/var/lib/new/" })).toMatch(/^passed/);
+  });
+});
+
+describe("apiserver and stopped", () => {
+  it("read the flags of the running process, in both spellings", async () => {
+    const audit = { hosts: ["m1"], flag: "audit-log-path", matches: "." };
+    expect(await check("apiserver", audit, running("kube-apiserver --audit-log-path - --v=2"))).toBe(
+      "passed: the API server on m1 runs with --audit-log-path=-",
+    );
+    expect(await check("apiserver", audit, running("kube-apiserver --audit-log-path= --v=2"))).toMatch(/^failed/);
+    expect(await check("apiserver", audit, running("kube-apiserver --v=2"))).toBe("failed: the API server on m1 runs without --audit-log-path");
+  });
+
+  it("count etcd members, not URLs", async () => {
+    const look = (urls: string): Promise<string> =>
+      check("apiserver", { hosts: ["m1"], "etcd-servers": "all" }, running(`kube-apiserver --etcd-servers=${urls}`));
+    expect(await look("https://m3:2379,https://10.0.0.2:2379 --etcd-servers https://m1:2379")).toMatch(/^passed/);
+    expect(await look("https://m1:2379,https://10.0.0.1:2379,https://m2:2379")).toMatch(/^failed.*leaves out m3$/);
+  });
+
+  it("ask every API server whether it is ready", async () => {
+    const apiserverProblem = (host: string): Promise<string | undefined> => Promise.resolve(host === "m3" ? "expired" : undefined);
+    expect(await check("apiserver", { hosts: "all" }, { ...running("kube-apiserver"), apiserverProblem })).toBe(
+      "failed: the API server on m3 fails its readiness check: expired",
+    );
+  });
+
+  it("notice an API server that served for a while", async () => {
+    const look = (to: number | undefined): Promise<string> =>
+      check(
+        "apiserver",
+        { hosts: "all", "stays-down": true },
+        { ...running(), availability: { service: "kubernetes", outages: () => [{ from: 0, to, failedWrites: 1, error: "" }] } },
+      );
+    expect(await look(undefined)).toMatch(/^passed/);
+    expect(await look(5)).toMatch(/^failed: an API server was started/);
+  });
+
+  it("name what is still running", async () => {
+    const both = { hosts: ["m1", "m2"], programs: ["kube-apiserver", "etcd"] };
+    expect(await check("stopped", both, running("/usr/bin/etcd --name a"))).toBe("failed: etcd is running on m1 and m2");
+    expect(await check("stopped", both, running("etcdctl watch a"))).toMatch(/^passed/);
+  });
+});
+
+describe("can-i", () => {
+  const look = (values: object, rules: Record<string, object[]>): Promise<string> =>
+    check(
+      "can-i",
+      { host: "m1", kubeconfig: "/k", namespace: "shop", ...values },
+      {
+        range: () => Promise.resolve({ revision: 1, kvs: ["bank", "shop"].map((name) => stored(`/registry/namespaces/${name}`, "")) }),
+        run: (_host, line) => {
+          const everyones = { verbs: ["create"], apiGroups: ["authorization.k8s.io"], resources: ["selfsubjectrulesreviews"] };
+          return printing(JSON.stringify({ status: { resourceRules: [everyones, ...(rules[/"namespace":"(\w+)"/.exec(line)![1]!] ?? [])] } }));
+        },
+      },
+    );
+  const pods = { verbs: ["list"], apiGroups: [""], resources: ["pods"] };
+
+  it("needs a permission for all objects, and forbids it even for one", async () => {
+    const one = { shop: [{ ...pods, resourceNames: ["a"] }] };
+    expect(await look({ can: ["list pods"] }, { shop: [pods] })).toMatch(/^passed/);
+    expect(await look({ can: ["list pods"] }, one)).toBe("failed: in shop, the user of /k cannot list pods");
+    expect(await look({ cannot: ["list pods"] }, one)).toBe("failed: in shop, the user of /k can list pods");
+  });
+
+  it("expands wildcards within their API group", async () => {
+    const rules = { shop: [{ verbs: ["*"], apiGroups: ["rbac.authorization.k8s.io"], resources: ["*"] }] };
+    expect(await look({ cannot: ["get secrets", "bind roles.rbac.authorization.k8s.io"] }, rules)).toMatch(/^failed.* can bind roles\S+$/);
+  });
+
+  it("examines every other namespace", async () => {
+    expect(await look({ confined: true }, { shop: [pods] })).toMatch(/^passed/);
+    expect(await look({ confined: true }, { bank: [pods] })).toBe("failed: in bank, the user of /k can list pods");
+  });
+});
+
+describe("drained", () => {
+  /** @param history the node at the revisions 1, 2, ...: its kubelet's version, then "cordoned" if it is */
+  const look = (history: string[], pods: object[] = [], compacted = 0): Promise<string> =>
+    check(
+      "drained",
+      { node: "m1", kubelet: "new" },
+      {
+        isCompacted: (revision) => Promise.resolve(revision <= compacted),
+        range: (key, prefix, revision = history.length) => {
+          const [kubeletVersion, cordoned] = history[revision - 1]!.split(" ");
+          const node = { kind: "Node", metadata: {}, spec: { unschedulable: cordoned !== undefined }, status: { nodeInfo: { kubeletVersion } } };
+          const objects = prefix ? pods.map((metadata) => ({ kind: "Pod", metadata, spec: { nodeName: "m1" }, status: { phase: "Running" } })) : [node];
+          return Promise.resolve({ revision, kvs: objects.map((object) => stored(key, JSON.stringify({ apiVersion: "v1", ...object }), revision)) });
+        },
+      },
+    );
+
+  it("passes after a drain, whichever of the upgrade and the uncordon is seen first", async () => {
+    const daemon = { name: "proxy", ownerReferences: [{ kind: "DaemonSet" }] };
+    expect(await look(["old", "old cordoned", "new cordoned", "new"], [daemon])).toMatch(/^passed/);
+    expect(await look(["old", "old cordoned", "old", "new"])).toMatch(/^passed/);
+  });
+
+  it("fails before the upgrade, without a drain, after a late drain and after a cordon alone", async () => {
+    expect(await look(["old cordoned"])).toMatch(/^failed: the kubelet of m1 is old/);
+    expect(await look(["old", "new"])).toMatch(/^failed: m1 was not drained/);
+    expect(await look(["old", "new", "new cordoned", "new"], [], 2)).toMatch(/^failed: m1 was not drained/);
+    expect(await look(["old cordoned", "new cordoned"], [{ name: "web" }])).toMatch(/^failed: m1 still ran 1 pod, such as web/);
+  });
+});
+
+describe("load-balancer", () => {
+  const look = (servers: string, changedAt?: number): Promise<string> =>
+    check(
+      "load-balancer",
+      { host: "m1", backends: ["m2", "m3"], "health-checks": true },
+      { ...running("/usr/sbin/haproxy -f /lb.cfg"), ...file("/lb.cfg", `listen api\n bind :6443\n${servers}\n`, changedAt) },
+    );
+
+  it("accepts any names and spelling", async () => {
+    expect(await look("default-server check\nserver b 10.0.0.3:6443\nserver a m2:6443")).toBe("passed: haproxy on m1 checks the health of b and a");
+  });
+
+  it.each([
+    "# server b m3:6443",
+    "server b m3:6443 disabled",
+    "server b m3:6443 backup",
+    "server b m3:6433",
+    "server b m2:6443",
+    "backend unused\nserver b m3:6443",
+  ])("does not count %j", async (line) => {
+    expect(await look(`server a m2:6443 check\n${line}`)).toBe("failed: haproxy on m1 sends no connections to port 6443 of m3");
+  });
+
+  it("needs every health check, and a reload", async () => {
+    expect(await look("server a m2:6443 check\nserver b m3:6443")).toMatch(/^failed.*no health check on port 6443 of b$/);
+    expect(await look("server a m2:6443 check\nserver b m3:6443 check", STARTED_AT + 1)).toMatch(/^failed.*reload haproxy$/);
+  });
+});
+
+describe("encryption", () => {
+  const [OLD, NEW] = [Buffer.alloc(32, 1).toString("base64"), Buffer.alloc(32, 2).toString("base64")];
+  const look = (providers: string, changedAt?: number): Promise<string> =>
+    check(
+      "encryption-config",
+      { host: "m1", "writes-with": "new", "without-key": "old", "without-secret": OLD, loaded: true },
+      {
+        ...running("kube-apiserver --encryption-provider-config /enc/a.yaml"),
+        ...container({ "/": "/elsewhere", "/enc": "/srv/keys/" }),
+        ...file(
+          "/srv/keys/a.yaml",
+          `{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{resources: [secrets], providers: [${providers}]}]}`,
+          changedAt,
+        ),
+        unit: () => ({}) as ReturnType<Eyes["unit"]>,
+      },
+    );
+  const key = (name: string, secret: string): string => `{aesgcm: {keys: [{name: ${name}, secret: "${secret}"}]}}`;
+
+  it("follows the running API server's flag and mounts to its configuration", async () => {
+    expect(await look(key("new", NEW))).toMatch(/^passed: \/srv\/keys\/a.yaml/);
+    expect(await look(key("new", OLD))).toMatch(/^failed.*still has the old secret/);
+    expect(await look(`${key("new", NEW)}, ${key("old", NEW)}`)).toMatch(/^failed.*still has the key old/);
+    expect(await look(`{identity: {}}, ${key("new", NEW)}`)).toMatch(/^failed.*new Secrets are not encrypted/);
+    expect(await look(key("new", NEW), STARTED_AT + 1)).toMatch(/^failed.*restart the API server$/);
+  });
+
+  it.each([
+    ["new", "passed"],
+    ["secretbox:v1:new", "passed"],
+    ["aescbc:v1:new", "failed"],
+    ["ne", "failed"],
+  ])("compares a stored value with %s", async (wanted, result) => {
+    const range: Eyes["range"] = () => Promise.resolve({ revision: 1, kvs: [stored("/a", "k8s:enc:secretbox:v1:new:x")] });
+    expect(await check("encrypted", { prefix: "/", with: wanted }, { range })).toContain(`${result}: `);
+  });
+});
+
+describe("revision", () => {
+  const look = (revision: number, compacted: number): Promise<string> => {
+    const ledger = new Ledger();
+    ledger.marks.set("before", { name: "before", at: 0, revision: 500 });
+    return check(
+      "revision",
+      { above: "@before", compacted: "@before" },
+      { ledger, range: () => Promise.resolve({ revision, kvs: [] }), isCompacted: (old) => Promise.resolve(old < compacted) },
+    );
+  };
+
+  it("accepts any bump that is large enough", async () => {
+    expect(await look(501, 501)).toMatch(/^passed/);
+    expect(await look(300, 300)).toBe("failed: etcd is at revision 300, and must be above 500, which clients have already seen");
+    expect(await look(600, 300)).toMatch(/^failed: revision 500 is not compacted/);
+  });
+});

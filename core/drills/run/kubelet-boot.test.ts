@@ -1,0 +1,43 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, it, onTestFinished } from "vitest";
+import { HostTree } from "../../hosts/files/host-tree.ts";
+import type { UnitStatus } from "../../hosts/shell/world.ts";
+import { parseUnit } from "../../hosts/units/unit-file.ts";
+import { kubeletBootProblem } from "./kubelet-boot.ts";
+
+const UNIT = "[Service]\nEnvironmentFile=-/etc/default/kubelet\nExecStart=/usr/bin/kubelet --config=/config.yaml $EXTRA\n";
+const CONFIG = "kind: KubeletConfiguration\n";
+const SWAP = { "/etc/fstab": "/swap.img none swap sw 0 0\n" };
+
+function problem(files: Record<string, string>, dropIn = "", enabled = ["kubelet", "containerd"]): string | undefined {
+  const root = mkdtempSync(join(tmpdir(), "quorum-boot-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const tree = new HostTree(root);
+  for (const [path, text] of Object.entries({ "/config.yaml": CONFIG, ...files })) {
+    mkdirSync(dirname(tree.real(path)), { recursive: true });
+    writeFileSync(tree.real(path), text);
+  }
+  return kubeletBootProblem(tree, {
+    list: () => enabled.map((name) => ({ name: `${name}.service`, enabled: true }) as UnitStatus),
+    onDisk: () => parseUnit(UNIT, dropIn),
+  });
+}
+
+it("accepts swap that is gone after a reboot, or that the kubelet tolerates", () => {
+  expect(problem(SWAP)).toBe("the kubelet would exit, because /etc/fstab turns on the swap /swap.img");
+  expect(problem({ "/etc/fstab": `#${SWAP["/etc/fstab"]}`, "/proc/swaps": "Filename\n/swap.img\n" })).toBeUndefined();
+  expect(problem({ ...SWAP, "/config.yaml": `${CONFIG}failSwapOn: false\n` })).toBeUndefined();
+  expect(problem({ ...SWAP, "/etc/default/kubelet": "EXTRA=--fail-swap-on=false\n" })).toBeUndefined();
+});
+
+it("needs containerd to be enabled, or wanted by an enabled unit", () => {
+  expect(problem({}, "", ["kubelet"])).toBe("containerd would not start, because its unit is not enabled");
+  expect(problem({}, "[Unit]\nWants=containerd.service\n", ["kubelet"])).toBeUndefined();
+});
+
+it("reads the unit and the configuration from disk", () => {
+  expect(problem({}, "[Service]\nExecStart=\nExecStart=/opt/kubelet\n")).toContain("/opt/kubelet, which does not exist");
+  expect(problem({ "/config.yaml": `${CONFIG}authentication: {x509: {clientCAFile: /gone.crt}}\n` })).toContain("unable to load client CA file /gone.crt");
+});

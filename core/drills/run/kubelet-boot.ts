@@ -1,0 +1,34 @@
+/** Predicts from a host's files whether its kubelet would start after a reboot, with the code that starts it then. */
+import { existsSync, readFileSync } from "node:fs";
+import { partFlags, StartProblem } from "../../hosts/control-plane/flags.ts";
+import type { FileTree } from "../../hosts/files/host-tree.ts";
+import { kubeletSettings, toleratesSwap } from "../../hosts/kubelet/settings.ts";
+import { listedSwaps } from "../../hosts/shell/kernel/settings.ts";
+import type { ServiceManager } from "../../hosts/units/service-manager.ts";
+import { expandWords, parseEnvironmentFile } from "../../hosts/units/unit-file.ts";
+
+/** @returns undefined if it would start @throws UnitFileError, UnitError where its unit cannot be read */
+export function kubeletBootProblem(files: FileTree, services: Pick<ServiceManager, "list" | "onDisk">): string | undefined {
+  const enabled = services.list().filter((unit) => unit.enabled);
+  const started = new Set(enabled.flatMap(({ name }) => [name, ...(name.endsWith(".service") ? services.onDisk(name).needs : [])]));
+  for (const name of ["kubelet", "containerd"]) if (!started.has(`${name}.service`)) return `${name} would not start, because its unit is not enabled`;
+  const unit = services.onDisk("kubelet");
+  const environment = { ...unit.environment };
+  for (const { path, optional } of unit.environmentFiles) {
+    if (existsSync(files.real(path))) Object.assign(environment, parseEnvironmentFile(readFileSync(files.real(path), "utf8")));
+    else if (!optional) return `the kubelet would not start, because its unit needs ${path}`;
+  }
+  const [program = "", ...args] = expandWords(unit.command, environment);
+  if (program.startsWith("/") && program !== "/usr/bin/kubelet" && !existsSync(files.real(program)))
+    return `the kubelet would not start, because its unit runs ${program}, which does not exist`;
+  try {
+    // the swap that is on now does not survive the reboot
+    const { config } = kubeletSettings(args, files, true, []);
+    const [swap] = listedSwaps(files);
+    if (swap !== undefined && !toleratesSwap(partFlags("kubelet", args), config)) return `the kubelet would exit, because /etc/fstab turns on the swap ${swap}`;
+    return undefined;
+  } catch (error) {
+    if (error instanceof StartProblem) return `the kubelet would exit: ${error.message}`;
+    throw error;
+  }
+}
