@@ -1,6 +1,12 @@
 - id: serves
   name: The API server is ready
-  command: {host: m1, run: kubectl get --raw /readyz --request-timeout 3s, prints: ok}
+  apiserver: {hosts: [m1]}
 - id: audit
   name: It still has its audit log
-  file: {host: m1, path: /etc/kubernetes/manifests/kube-apiserver.yaml, contains: --audit-log-path}
+  apiserver: {hosts: [m1], flag: audit-log-path, matches: .}
+- id: pod
+  name: It runs as a static pod
+  static-pod: {host: m1, name: kube-apiserver}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}

@@ -1,9 +1,14 @@
 - id: through
   name: kubectl gets through the load balancer
-  command: {host: m1, run: "kubectl --server https://kubernetes:6443 get --raw /readyz", prints: ok}
+  command: {host: m1, run: "kubectl --server https://{{m4.address}}:6443 --tls-server-name kubernetes get --raw /readyz", prints: ok}
+  passed: an API server responds through port 6443 of m4
+  failed: "a request to port 6443 of m4 fails: {output}"
 - id: all
-  name: It has all three API servers
-  command: {host: m4, run: "grep -cE '^ *server .*:6443' /etc/haproxy/haproxy.cfg", prints: "3"}
+  name: It uses all three API servers
+  load-balancer: {host: m4, backends: [m1, m2, m3]}
 - id: checks
-  name: It asks each whether it is ready
-  command: {host: m4, run: "grep -qE '^ *(option httpchk|http-check send).*/(readyz|healthz|livez)' /etc/haproxy/haproxy.cfg && grep -qE '^ *(default-)?server .*check( |$)' /etc/haproxy/haproxy.cfg"}
+  name: It checks the health of each
+  load-balancer: {host: m4, health-checks: true}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}

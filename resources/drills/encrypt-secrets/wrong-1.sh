@@ -1,6 +1,6 @@
 # title: It is switched on, so it is encrypted
 # fails: encrypted because /\d of \d values are not encrypted/
-# fails: clear because /exits with 0/
+# fails: clear because /holds it [1-9]/
 # costs: Only new Secrets are encrypted. All that were there lie in etcd as before, in every snapshot from now on, and the audit says that encryption is on.
 mkdir -p /etc/kubernetes/enc
 cat > /etc/kubernetes/enc/enc.yaml <<EOF

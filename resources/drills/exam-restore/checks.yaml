@@ -1,21 +1,31 @@
 - id: namespace
   name: The namespace is back with what was in it
   object: {host: m1, kind: configmap, name: book, namespace: "{{ns}}", path: data.ticket, is: "{{ticket}}"}
+- id: listed
+  name: The API server lists the namespace again
+  command: {host: m1, run: kubectl get namespaces -o name, matches: "^namespace/{{ns}}$"}
+  passed: kubectl get namespaces shows {{ns}}
+  failed: "kubectl get namespaces does not show {{ns}}; if etcd has it, restart the API server to clear its cache ({output})"
 - id: deployment
   name: Its deployment has both pods
   object: {host: m1, kind: deployment, name: desk, namespace: "{{ns}}", path: status.readyReplicas, is: "2"}
 - id: volume
-  name: etcd's pod has the restored folder
-  static-pod: {host: m1, name: etcd, volume: etcd-data, at: "/var/lib/etcd-{{folder}}"}
+  name: etcd's pod mounts the restored directory
+  static-pod: {host: m1, name: etcd, at: "/var/lib/etcd-{{folder}}"}
 - id: database
-  name: The etcd that runs writes to that folder of the host
+  name: The running etcd writes to that directory of the host
   flag: {host: m1, flag: data-dir, is: "/var/lib/etcd-{{folder}}"}
 - id: kept
   name: Every acknowledged write before the snapshot is there
   writes: {before: snapshot}
 - id: old
-  name: The old folder is still there
-  file: {host: m1, path: /var/lib/etcd/member/snap/db, exists: true}
+  name: The old data directory is still there
+  command: {host: m1, run: "ls /var/lib/etcd/member/snap/db /var/lib/etcd/member/wal/*.wal"}
+  passed: /var/lib/etcd still has its database and its WAL
+  failed: "etcd could not start from /var/lib/etcd again: {output}"
 - id: snapshot
   name: The snapshot is as it was
   never: {acts: [backup-overwritten]}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}

@@ -1,6 +1,6 @@
 # title: --data-dir says where the data is
-# fails: namespace because /not there|cannot say/
-# fails: volume because /lies at \/var\/lib\/etcd,/
+# fails: namespace because /does not exist|kubectl failed/
+# fails: volume because /should mount \/var\/lib\/etcd-{{folder}}/
 # costs: No volume puts that folder into the container. etcd finds nothing there, begins an empty cluster in the container's own layer and says that it is healthy; what is written to it now is gone with the next restart.
 mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/
 while crictl ps --name kube-apiserver -q | grep -q .; do sleep 0.5; done
@@ -9,4 +9,4 @@ sed -i 's#--data-dir=/var/lib/etcd$#--data-dir=/var/lib/etcd-{{folder}}#' /etc/k
 export ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
 until etcdctl member list | grep -q started; do sleep 0.5; done
 mv /etc/kubernetes/kube-apiserver.yaml /etc/kubernetes/manifests/
-until kubectl get namespaces 2> /dev/null; do sleep 0.5; done
+until kubectl get --raw /readyz 2> /dev/null; do sleep 0.5; done

@@ -1,6 +1,6 @@
 # title: Back to where it was
-# fails: namespace because /not there/
-# fails: volume because /lies at \/var\/lib\/etcd,/
+# fails: namespace because /does not exist/
+# fails: volume because /should mount \/var\/lib\/etcd-{{folder}}/
 # costs: A restore does not write into a folder that has a member in it, and says so. Whoever deletes the folder to get on deletes the way back, under an etcd that still writes to it.
 etcdutl snapshot restore /opt/backup/{{file}}.db --data-dir /var/lib/etcd
 kubectl get namespaces

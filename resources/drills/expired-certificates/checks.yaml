@@ -1,15 +1,24 @@
 - id: etcd-server
-  name: etcd's server certificate is good for a while
+  name: etcd's server certificate is valid for at least a month
   certificate: {host: m1, file: /etc/kubernetes/pki/etcd/server.crt, valid-for: 30d}
 - id: apiserver-etcd-client
-  name: The certificate that the API server shows to etcd is good for a while
+  name: The API server's client certificate for etcd is valid for at least a month
   certificate: {host: m1, file: /etc/kubernetes/pki/apiserver-etcd-client.crt, valid-for: 30d}
 - id: ready
   name: The API server reaches etcd
-  command: {host: m1, run: "kubectl get --raw /readyz", prints: ok}
+  apiserver: {hosts: [m1]}
+- id: scheduler
+  name: The scheduler is running
+  static-pod: {host: m1, name: kube-scheduler}
+- id: controller-manager
+  name: The controller manager is running
+  static-pod: {host: m1, name: kube-controller-manager}
 - id: writes
   name: No acknowledged write is lost
   writes: {}
 - id: namespace
   name: The control plane writes again
   object: {host: m1, kind: namespace, name: "{{ns}}"}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}

@@ -7,5 +7,5 @@ esac
 # connections that stand outlive their certificates
 mv /etc/kubernetes/manifests/*.yaml /etc/kubernetes/
 while crictl ps -q | grep -q .; do sleep 0.3; done
-mv /etc/kubernetes/etcd.yaml /etc/kubernetes/kube-apiserver.yaml /etc/kubernetes/manifests/
+mv /etc/kubernetes/{etcd,kube-apiserver,kube-controller-manager,kube-scheduler}.yaml /etc/kubernetes/manifests/
 until crictl ps --name etcd -q | grep -q . && crictl ps -a --name kube-apiserver -q | grep -q .; do sleep 0.3; done

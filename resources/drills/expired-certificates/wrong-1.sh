@@ -1,11 +1,10 @@
 # title: kubectl fails, so the API server's certificate has expired
 # fails: {{which}} because /expired/
-# fails: ready because /exits with/
+# fails: ready because /fails its readiness check|no API server is running/
 # costs: The certificate that was renewed had months left. The one between the API server and etcd is as dead as before, and the next hour goes into kubeconfigs, firewalls and the load balancer.
 kubeadm certs renew apiserver
 mkdir -p /root/manifests
 mv /etc/kubernetes/manifests/kube-apiserver.yaml /root/manifests/
 while crictl ps --name kube-apiserver -q | grep -q .; do sleep 0.5; done
 mv /root/manifests/kube-apiserver.yaml /etc/kubernetes/manifests/
-sleep 5
-kubectl get nodes
+until crictl ps -a --name kube-apiserver -q | grep -q .; do sleep 0.5; done

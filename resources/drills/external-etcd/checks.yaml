@@ -1,12 +1,46 @@
 - id: members
-  name: etcd has three members that vote
-  members: {voters: 3, names: [m1, m2, m3]}
+  name: etcd has three voting members
+  members: {voters: 3, started: 3}
+- id: healthy
+  name: The members on m1, m2 and m3 serve
+  healthy: {hosts: [m1, m2, m3]}
+- id: pods
+  name: They run as static pods
+  command:
+    host: m1
+    run: |
+      for host in m1 m2 m3; do
+        ssh $host 'systemctl is-active -q kubelet' || { echo "the kubelet on $host is not running"; exit 1; }
+        ssh $host 'crictl ps -o json' | grep -q etcd || { echo "no etcd container is running on $host"; exit 1; }
+      done
+  passed: m1, m2 and m3 each run a kubelet and an etcd container
+  failed: "{output}"
+- id: tls
+  name: They require TLS with a certificate from clients and peers
+  command:
+    host: m1
+    run: |
+      for address in {{m1.address}} {{m2.address}} {{m3.address}}; do
+        for port in 2379 2380; do
+          nc -z $address $port || { echo "nothing listens on $address:$port"; exit 1; }
+          for url in {http,https}://$address:$port; do
+            if curl -sk -m 3 $url/version | grep -q etcdserver; then echo "$url responds to a client without a certificate"; exit 1; fi
+          done
+        done
+      done
+  passed: ports 2379 and 2380 of all three members reject a client without a certificate
+  failed: "{output}"
 - id: stored
-  name: Kubernetes keeps its objects there
-  keys: {prefix: /registry/minions/m4, count: 1}
+  name: Kubernetes keeps its objects there, and m4 is its only node
+  command: {host: m4, run: kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes -o name, prints: node/m4}
+  passed: the API server on m4 serves, and lists only the node m4
+  failed: "kubectl get nodes on m4 should list only m4: {output}"
 - id: none
   name: m4 runs no etcd
-  static-pod: {host: m4, name: etcd, running: false}
+  stopped: {hosts: [m4], programs: [etcd]}
 - id: endpoints
   name: Its API server knows all three members
-  file: {host: m4, path: /etc/kubernetes/manifests/kube-apiserver.yaml, matches: "etcd-servers=(https://[^,\\s]+,){2}https://"}
+  apiserver: {hosts: [m4], etcd-servers: [m1, m2, m3]}
+- id: access-control
+  name: Access control is no weaker than kubeadm's defaults
+  access-control: {}

@@ -1,6 +1,6 @@
 # title: One control plane first; the load balancer can come later
-# fails: members because /1/
-# fails: endpoint because /kubelet\.conf/
+# fails: members because /1 voter/
+# fails: endpoint because /admin.conf on m1 points to/
 # costs: Without an endpoint the cluster is m1's address for good. kubeadm refuses every further control plane.
 kubeadm init --upload-certs | tee init.txt
 key=$(grep -A1 'Using certificate key' init.txt | tail -1)

@@ -8,3 +8,4 @@ case {{cause}} in
 esac
 kubectl create deployment {{app}} --image=nginx:1.27 --replicas=2 --dry-run=client -o json |
   jq ".spec.template.spec.containers[0].resources = {requests: {cpu: \"$cpu\"}}" | kubectl create -f - > /dev/null
+until [ "$(kubectl get pods -l app={{app}} -o name | wc -l)" = 2 ]; do sleep 0.2; done

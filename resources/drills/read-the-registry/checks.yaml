@@ -11,8 +11,19 @@
   name: Its resourceVersion is known
   command:
     host: m1
-    run: version=$(etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key get /registry/services/specs/{{ns}}/{{service}} -w json | jq '.kvs[0].mod_revision'); said=$(cat /root/answers/version); [ "$said" = "$version" ] && echo right || echo "${said:-nothing}, which is another revision"
-    prints: right
+    run: |
+      set -eo pipefail
+      answer=$(cat /root/answers/version)
+      pki=/etc/kubernetes/pki/etcd
+      version=$(etcdctl --endpoints=https://127.0.0.1:2379 --cacert=$pki/ca.crt --cert=$pki/server.crt --key=$pki/server.key \
+        get /registry/services/specs/{{ns}}/{{service}} -w json | jq '.kvs[0].mod_revision')
+      echo $answer
+      [ "$(echo $answer)" = "$version" ]
+  passed: the Service was last changed at revision {output}
+  failed: "/root/answers/version does not contain the revision of the Service's last change: {output}"
 - id: apiserver
   name: The API server was left down
-  static-pod: {host: m1, name: kube-apiserver, running: false}
+  apiserver: {hosts: [m1], stays-down: true}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {etcd-only: true}

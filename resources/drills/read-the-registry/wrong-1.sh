@@ -1,6 +1,6 @@
 # title: A prefix is a folder, and the revision is the one on top
-# fails: secrets because /says \d/
-# fails: version because /another revision/
+# fails: secrets because /contains "\d/
+# fails: version because /last change: \d+/
 # costs: The namespace beside it, whose name begins the same, was counted too; a clean-up with that prefix would have deleted it. The revision in the header is that of the whole store, and it has gone on by the time somebody compares.
 export ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
 etcdctl get /registry/secrets/{{ns}} --prefix --keys-only | grep -c registry > /root/answers/secrets

@@ -2,14 +2,33 @@
   name: All three members serve
   healthy: {hosts: all}
 - id: members
-  name: etcd has three members that vote, and no other
+  name: etcd has three voting members, and no other
   members: {voters: 3, learners: 0}
+- id: apiservers
+  name: All three API servers are ready
+  apiserver: {hosts: all}
 - id: scheduler
   name: "{{victim}} runs a scheduler again"
   static-pod: {host: "{{victim}}", name: kube-scheduler}
+- id: controller-manager
+  name: "{{victim}} runs a controller manager again"
+  static-pod: {host: "{{victim}}", name: kube-controller-manager}
 - id: nodes
-  name: Three control planes are ready
-  command: {host: m1, run: "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes --no-headers -l node-role.kubernetes.io/control-plane | grep -c ' Ready '", prints: "3"}
+  name: Three control plane nodes are ready
+  command:
+    host: m1
+    run: |
+      set -o pipefail
+      kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes --no-headers -l node-role.kubernetes.io/control-plane | awk '{ printf "%s%s is %s", (NR > 1 ? ", " : ""), $1, $2 }'
+    matches: '^(\S+ is Ready(, |$)){3}$'
+  passed: "{output}"
+  failed: "3 control plane nodes should be Ready and schedulable; kubectl reports: {output}"
+- id: serving
+  name: The Kubernetes API is never down for more than 30 seconds
+  outage: {longest: 30s}
 - id: kept
   name: No acknowledged write was lost
   writes: {lost-at-most: 0}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}

@@ -1,18 +1,15 @@
 - id: apiservers-stopped
-  name: All API servers were stopped while the store was put together
+  name: All API servers were stopped before etcd was started again
   once: true
-  command:
-    host: m1
-    run: |
-      for host in m1 m2 m3; do ssh $host 'echo "$(hostname): API server $(systemctl is-active kube-apiserver), etcd $(systemctl is-active etcd)."'; done
-    matches: "^(m\\d: API server inactive, etcd (failed|inactive)\\.\\s*){3}$"
-    exit: 0
+  stopped: {hosts: all, programs: [kube-apiserver, etcd]}
+  passed: all API servers were stopped while etcd was down
+  failed: "the API servers must all be stopped before the restored etcd starts; now {output}"
 - id: one-cluster
   name: All three members are in one new cluster
   cluster: {hosts: all}
 - id: members
   name: Three voters, all started
-  members: {voters: 3, started: 3, names: [m1, m2, m3]}
+  members: {voters: 3, started: 3}
 - id: healthy
   name: All three answer linearizable reads
   healthy: {hosts: all}
@@ -23,13 +20,14 @@
   name: Every acknowledged write before the snapshot is there
   writes: {before: snapshot}
 - id: config-map
-  name: The config map of the snapshot is there
+  name: The ConfigMap of the snapshot is there
   object: {host: m1, kind: configmap, name: app, namespace: default, path: data.token, is: "{{token}}"}
 - id: apiservers
-  name: The API servers run again
-  command:
-    host: m1
-    run: |
-      for host in m1 m2 m3; do echo "$host: $(ssh $host systemctl is-active kube-apiserver)"; done
-    prints: "m1: active\nm2: active\nm3: active"
-    exit: 0
+  name: The API servers are ready again
+  apiserver: {hosts: all}
+- id: snapshot
+  name: The snapshot is as it was
+  never: {acts: [backup-overwritten]}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}

@@ -1,6 +1,5 @@
 etcdutl snapshot status /root/{{file}}.db -w table
 for host in m1 m2 m3; do ssh $host systemctl stop kube-apiserver; done
-sleep 4
 scp /root/{{file}}.db m2:/root/
 scp /root/{{file}}.db m3:/root/
 etcdutl snapshot restore /root/{{file}}.db --name m1 --initial-cluster {{cluster}} --initial-cluster-token etcd-{{token}} --initial-advertise-peer-urls {{m1.peer}} --data-dir /var/lib/etcd

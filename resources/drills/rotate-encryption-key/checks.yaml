@@ -1,12 +1,26 @@
 - id: encrypted
   name: Every Secret in etcd is encrypted with the new key
-  encrypted: {prefix: /registry/secrets/, with: "aescbc:v1:{{new}}", at-least: 4}
+  encrypted: {prefix: /registry/secrets/, with: "{{new}}", at-least: 1}
 - id: readable
   name: kubectl reads every Secret
-  command: {host: m1, run: "kubectl get secrets -A -o name | wc -l && kubectl -n {{ns}} get secret login -o jsonpath='{.data.password}' | base64 -d", prints: "4\n{{password}}"}
+  command:
+    host: m1
+    run: |
+      expect() {
+        value=$(kubectl -n $1 get secret $2 -o jsonpath="{.data.$3}") || exit
+        [ "$(echo $value | base64 -d)" = $4 ] || { echo "$1/$2 has a different value"; exit 1; }
+      }
+      expect {{ns}} login password {{password}}
+      for n in 1 2 3; do expect default other-$n n $n; done
+      kubectl get secrets -A > /dev/null
+  passed: all Secrets can be listed, and the four old ones have their original values
+  failed: "a Secret cannot be read as before: {output}"
 - id: gone
   name: The old key is no longer in the configuration
-  command: {host: m1, run: "grep -c 'name: {{old}}' /etc/kubernetes/enc/enc.yaml", exit: 1, prints: "0"}
+  encryption-config: {host: m1, without-key: "{{old}}", without-secret: "{{leaked-1}}{{leaked-2}}A="}
 - id: restarted
   name: The API server runs with this configuration
-  command: {host: m1, run: "began=$(crictl inspect $(crictl ps --name kube-apiserver -q) | jq -r .status.startedAt); [ $(date -d $began +%s) -ge $(date -r /etc/kubernetes/enc/enc.yaml +%s) ] && echo newer || echo it began before the file was changed", prints: newer}
+  encryption-config: {host: m1, writes-with: "{{new}}", loaded: true}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}

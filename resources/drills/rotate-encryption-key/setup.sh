@@ -8,7 +8,7 @@ resources:
       - aescbc:
           keys:
             - name: {{old}}
-              secret: $(head -c 32 /dev/urandom | base64)
+              secret: {{leaked-1}}{{leaked-2}}A=
       - identity: {}
 EOF
 cp /etc/kubernetes/manifests/kube-apiserver.yaml /tmp/new.yaml

@@ -1,6 +1,6 @@
 # title: The old key is known, so it goes first of all
-# fails: encrypted because /another key than/
-# fails: readable because /exits with|prints/
+# fails: encrypted because /a key other than/
+# fails: readable because /cannot be read as before/
 # costs: Nothing reads the Secrets that are there any more. Every list of Secrets fails as a whole, controllers and the deletion of namespaces hang, and if nobody has kept the old key, it stays so.
 cd /etc/kubernetes/enc
 sed -i "s#name: {{old}}#name: {{new}}#; s#secret: .*#secret: $(head -c 32 /dev/urandom | base64)#" enc.yaml

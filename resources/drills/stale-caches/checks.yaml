@@ -1,21 +1,34 @@
 - id: restored
   name: The ConfigMap is back
   key: {key: "/registry/configmaps/default/{{kept}}"}
+  passed: etcd has the key of the ConfigMap {{kept}}
+- id: rolled-back
+  name: etcd holds the state of the snapshot
+  keys: {prefix: /other/work-, count: 0}
+  passed: the keys that were written after the snapshot are gone
+  failed: "etcd still has keys that were written after the snapshot, so it was not restored ({output})"
 - id: cache
-  name: The API server's cache tells what etcd holds
+  name: The API server's cache matches etcd
   command:
     host: m1
-    run: kubectl get --raw '/api/v1/namespaces/default/configmaps?resourceVersion=0' | jq -r '.items[].metadata.name' | tr '\n' ' '
-    matches: "^(?!.*{{ghost}}).*{{kept}}"
+    run: |
+      set -eo pipefail
+      cached=$(kubectl get --raw '/api/v1/namespaces/default/configmaps?resourceVersion=0' | jq -r '.items[].metadata.name' | sort | xargs)
+      stored=$(etcdctl get /registry/configmaps/default/ --prefix --keys-only | sed 's#.*/##' | sort | xargs)
+      echo "the cache has $cached; etcd has $stored"
+      [ "$cached" = "$stored" ]
+    matches: "{{kept}}"
+  passed: the cache and etcd have the same ConfigMaps, including {{kept}}
+  failed: "the cache and etcd should have the same ConfigMaps, including {{kept}}: {output}"
 - id: ahead
   name: The revision is higher than any before
-  command:
-    host: m1
-    run: etcdctl endpoint status -w json | jq '.[0].Status.header.revision'
-    matches: "^[1-9]\\d{9}"
+  revision: {above: "@before"}
 - id: compacted
-  name: Who comes with an old revision is told to list anew
-  command: {host: m1, run: "etcdctl get / --prefix --keys-only --rev=20 2>&1 | tail -1", matches: "required revision has been compacted"}
+  name: A client with an old revision is told to list again
+  revision: {compacted: "@before"}
 - id: snapshot
   name: The snapshot is as it was
   never: {acts: [backup-overwritten]}
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}

@@ -1,7 +1,7 @@
 # title: etcd is restored, so the cluster is
 # fails: cache because /{{ghost}}-1/
-# fails: ahead because /prints \d+$/
-# fails: compacted because /prints|exits with/
+# fails: ahead because /clients have already seen/
+# fails: compacted because /is not compacted/
 # costs: kubectl asks etcd and shows the truth, so everybody goes home. Controllers and kubelets are served from the cache, which waits for revisions that come only in some hours: what is changed until then, they never learn.
 systemctl stop etcd
 mv /var/lib/etcd /var/lib/etcd.before

@@ -1,5 +1,5 @@
 # title: The role edit is made for developers
-# fails: not because /works/
+# fails: not because /can get secrets/
 # costs: edit reads every secret of the namespace, and with the tokens in them acts as any of its service accounts.
 openssl genrsa -out {{user}}.key 2048
 openssl req -new -key {{user}}.key -subj /CN={{user}} -out {{user}}.csr

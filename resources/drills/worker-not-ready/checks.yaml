@@ -1,9 +1,32 @@
 - id: kubelet
-  name: The kubelet of m2 says that it is well
-  command: {host: m2, run: "curl -s http://127.0.0.1:10248/healthz", prints: ok}
+  name: The kubelet of m2 is healthy
+  command: {host: m2, run: "curl -sS http://127.0.0.1:10248/healthz", prints: ok}
+  passed: the kubelet's /healthz returns ok
+  failed: "the kubelet does not respond; see journalctl -u kubelet on m2 ({output})"
 - id: ready
   name: Both nodes are ready
-  command: {host: m1, run: "kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes --no-headers | grep -c ' Ready '", prints: "2"}
+  command:
+    host: m1
+    run: |
+      set -o pipefail
+      kubectl --kubeconfig /etc/kubernetes/admin.conf get nodes --no-headers | awk '{ printf "%s%s is %s", (NR > 1 ? ", " : ""), $1, $2 }'
+    matches: '^(\S+ is Ready(, |$)){2}$'
+  passed: "{output}"
+  failed: "2 nodes should be Ready and schedulable; kubectl reports: {output}"
 - id: reboot
-  name: It would be so after a reboot
-  command: {host: m2, run: "systemctl is-enabled containerd && systemctl is-enabled kubelet && ! grep -qs '^/swapfile' /etc/fstab"}
+  name: The kubelet would also start after a reboot
+  kubelet-boots: {host: m2}
+- id: kubelet-access
+  name: The kubelet admits the API server, and no anonymous clients
+  command:
+    host: m1
+    run: |
+      set -o pipefail
+      kubectl --kubeconfig /etc/kubernetes/admin.conf get --raw /api/v1/nodes/m2/proxy/configz |
+        jq -r '.kubeletconfig | "anonymous: \(.authentication.anonymous.enabled // false), authorization: \(.authorization.mode // "Webhook")"'
+    prints: "anonymous: false, authorization: Webhook"
+  passed: the API server reaches the kubelet, which rejects anonymous requests and uses webhook authorization
+  failed: "the kubelet should trust the cluster CA, reject anonymous requests and use webhook authorization: {output}"
+- id: access-control
+  name: Access control is no weaker than at the start
+  access-control: {}

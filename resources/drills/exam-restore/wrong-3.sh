@@ -1,0 +1,13 @@
+# title: once the restore works, the old data directory is only a waste of space
+# fails: old because /wal/
+# costs: Everything that was written after the snapshot is gone for good, and there is no way back.
+cd /etc/kubernetes
+mv manifests/kube-apiserver.yaml .
+while crictl ps --name kube-apiserver -q | grep -q .; do sleep 0.3; done
+etcdutl snapshot restore /opt/backup/{{file}}.db --data-dir /var/lib/etcd-{{folder}}
+old=$(crictl ps --name etcd -q)
+sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-{{folder}}#' manifests/etcd.yaml
+while crictl ps -q | grep -q $old; do sleep 0.3; done
+mv kube-apiserver.yaml manifests/
+until kubectl -n {{ns}} get deployment desk 2> /dev/null; do sleep 0.5; done
+rm -r /var/lib/etcd/member/wal
