@@ -1,4 +1,5 @@
 import { parse } from "yaml";
+import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
 import { parseEncryptionConfig } from "../../../kubernetes/server/encryption-config.ts";
 import { isMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { hostPathOf, mountsOf } from "../containers.ts";
@@ -28,8 +29,9 @@ const evaluate: Evaluate = async (args, eyes) => {
   if (named === undefined) return bad(`the API server on ${host} runs without --encryption-provider-config`);
   const mounts = eyes.unit(host, "kubelet") === undefined ? undefined : await mountsOf(eyes, host, "kube-apiserver");
   const path = mounts === undefined ? named : hostPathOf(mounts, named);
-  const text = path === undefined ? undefined : eyes.file(host, path)?.toString();
-  if (path === undefined || text === undefined) return bad(`the API server on ${host} cannot start again: it names ${named}, which does not exist`);
+  const content = path === undefined ? undefined : eyes.file(host, path);
+  if (path === undefined || content === undefined) return bad(`the API server on ${host} cannot start again: it names ${named}, which does not exist`);
+  const text = decodeYaml(content);
   const facts: string[] = [];
   if (args.has("without-secret")) {
     const secret = Buffer.from(args.text("without-secret"), "base64");

@@ -1,5 +1,6 @@
 import { posix } from "node:path";
 import { parse } from "yaml";
+import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
 import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { isWithin, mountsOf } from "../containers.ts";
 import type { Eyes } from "../eyes.ts";
@@ -10,7 +11,7 @@ const MANIFESTS = "/etc/kubernetes/manifests";
 
 /** The runtime knows a mount by its path; only the manifest has the volume's name. */
 function mountPathsOf(eyes: Eyes, host: string, name: string, volume: string): string[] {
-  const manifest: unknown = parse(eyes.file(host, `${MANIFESTS}/${name}.yaml`)?.toString() ?? "");
+  const manifest: unknown = parse(decodeYaml(eyes.file(host, `${MANIFESTS}/${name}.yaml`) ?? Buffer.alloc(0)));
   return listAt(manifest, "spec.containers")
     .flatMap((container) => listAt(container, "volumeMounts"))
     .filter((mount) => textAt(mount, "name") === volume)
