@@ -1,22 +1,27 @@
+import { X509Certificate } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { describe, expect, it } from "vitest";
+import { Authority } from "../../ground/tls/authority.ts";
 import { actingAs, Authentication, type AuthenticationOptions } from "./authentication.ts";
 import { type Authorize, refuse } from "./identity.ts";
 import { nodeAuthorizer } from "./node-authorizer.ts";
 import { accepted, PROTOBUF } from "./request.ts";
 
+const NOW = new Date(Date.UTC(2024, 0, 1));
+const certificateOf = (name: string): X509Certificate => new X509Certificate(Authority.make(name, NOW, 1).certificate);
+const [CLIENT_CA, PROXY_CA, LEAF] = [certificateOf("client-ca"), certificateOf("proxy-ca"), certificateOf("leaf")];
 const plain: AuthenticationOptions = {
-  authorities: new Set(["AA"]),
-  certificates: [],
+  authorities: new Set([CLIENT_CA.fingerprint256]),
+  certificates: "",
   frontProxy: undefined,
   tokens: new Map([["sekret", { name: "jane", groups: ["devs"] }]]),
   accounts: undefined,
   bootstrap: undefined,
   anonymous: true,
-  now: () => 0,
+  now: () => NOW.getTime(),
 };
 const proxy = {
-  authorities: new Set(["FF"]),
+  authorities: new Set([PROXY_CA.fingerprint256]),
   names: ["front-proxy-client"],
   userHeaders: ["X-Remote-User"],
   groupHeaders: ["X-Remote-Group"],
@@ -25,15 +30,8 @@ const proxy = {
 
 /** A connection whose certificate was signed by that authority; "": by nobody that is trusted. */
 function request(headers: Record<string, string>, certificate?: { readonly name: string; readonly authority: string }): IncomingMessage {
-  const leaf =
-    certificate === undefined
-      ? {}
-      : {
-          raw: Buffer.alloc(1),
-          subject: { CN: certificate.name, O: "devs" },
-          fingerprint256: "leaf",
-          issuerCertificate: { fingerprint256: certificate.authority },
-        };
+  const issuer = certificate?.authority === "FF" ? PROXY_CA : CLIENT_CA;
+  const leaf = certificate === undefined ? {} : { raw: LEAF.raw, subject: { CN: certificate.name, O: "devs" }, issuerCertificate: { raw: issuer.raw } };
   return {
     headers,
     socket: { encrypted: true, authorized: certificate !== undefined && certificate.authority !== "", getPeerCertificate: () => leaf },
@@ -46,7 +44,7 @@ describe("who sends a request", () => {
     expect(await who.user(request({}, { name: "bob", authority: "AA" }))).toEqual({
       name: "bob",
       groups: ["devs", "system:authenticated"],
-      extra: { "authentication.kubernetes.io/credential-id": ["X509SHA256=leaf"] },
+      extra: { "authentication.kubernetes.io/credential-id": [`X509SHA256=${LEAF.fingerprint256.replaceAll(":", "").toLowerCase()}`] },
     });
     expect(await who.user(request({ authorization: "Bearer sekret" }))).toMatchObject({ name: "jane" });
     expect(await who.user(request({}))).toMatchObject({ name: "system:anonymous" });
