@@ -6,7 +6,10 @@ import { firstWord } from "../cobra/command.ts";
 import { type FlagDefinition, FlagError, FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
 import { Exit, failureText, KubectlError, needsRealKubectl } from "./failures.ts";
+import { GLOBAL, unsupportedFlag } from "./global-flags.ts";
 import { Session } from "./session.ts";
+
+export { flag } from "./global-flags.ts";
 
 export interface KubectlCommand {
   readonly name: string;
@@ -23,49 +26,6 @@ export interface KubectlCommand {
   /** resolves with the exit code, nothing for 0 */
   run?(session: Session): Promise<number | undefined>;
 }
-
-const string = (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({ name, kind: "string", default: "", usage, ...more });
-const bool = (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({ name, kind: "bool", default: "false", usage, ...more });
-
-/** Makers of flags. */
-export const flag = {
-  string,
-  bool,
-  strings: (name: string, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({ name, kind: "strings", default: "", usage, ...more }),
-  int: (name: string, fallback: number, usage: string, more: Partial<FlagDefinition> = {}): FlagDefinition => ({
-    name,
-    kind: "int",
-    default: String(fallback),
-    usage,
-    ...more,
-  }),
-  duration: (name: string, fallback: string, usage: string): FlagDefinition => ({ name, kind: "duration", default: fallback, usage }),
-};
-
-export const GLOBAL: readonly FlagDefinition[] = [
-  string("as", "user to act as"),
-  flag.strings("as-group", "group to act as"),
-  string("as-uid", "uid to act as"),
-  string("cache-dir", "where answers of discovery would be kept", { default: "$HOME/.kube/cache" }),
-  string("certificate-authority", "file with the certificate of the authority that the server is trusted by"),
-  string("client-certificate", "file with the client's certificate"),
-  string("client-key", "file with the client's key"),
-  string("cluster", "cluster of the kubeconfig to use"),
-  string("context", "context of the kubeconfig to use"),
-  bool("insecure-skip-tls-verify", "do not check the server's certificate"),
-  string("kubeconfig", "the kubeconfig to read"),
-  bool("match-server-version", "insist on a server of the client's version"),
-  string("namespace", "namespace of this request", { shorthand: "n" }),
-  string("password", "password for basic authentication"),
-  string("request-timeout", "how long a single request may take; 0 for ever", { default: "0" }),
-  string("server", "address and port of the API server", { shorthand: "s" }),
-  string("tls-server-name", "name that the server's certificate must have"),
-  string("token", "bearer token"),
-  string("user", "user of the kubeconfig to be"),
-  string("username", "name for basic authentication"),
-  flag.int("v", 0, "how much is told: 6 shows requests, 8 answers too", { shorthand: "v" }),
-  bool("warnings-as-errors", "a warning of the server is a failure"),
-];
 
 /** Flags that may stand without a value: what they mean then (pflag's NoOptDefVal). */
 const BARE: Readonly<Record<string, string>> = { "dry-run": "unchanged", cascade: "background", validate: "strict" };
@@ -194,11 +154,17 @@ export async function runKubectl(root: KubectlCommand, io: ProgramIo): Promise<n
   }
   const missing = (command.required ?? []).filter((name) => !flags.changed(name));
   if (missing.length > 0) return fail(new KubectlError(`required flag(s) ${missing.map((name) => `"${name}"`).join(", ")} not set`));
+  const unsupported = unsupportedFlag(flags);
+  if (unsupported !== undefined) return fail(unsupported);
   if (flags.has("kustomize") && flags.changed("kustomize")) return fail(needsRealKubectl("-k"));
   if (flags.has("record") && flags.changed("record")) io.stderr.write("Flag --record has been deprecated, --record will be removed in the future\n");
   const session = new Session(io, flags, line);
   try {
-    return (await command.run(session)) ?? 0;
+    if (flags.bool("match-server-version") && path[1]?.name !== "config") await session.matchServerVersion();
+    const code = (await command.run(session)) ?? 0;
+    const { warnings } = session;
+    if (code === 0 && warnings > 0 && flags.bool("warnings-as-errors")) throw new KubectlError(`${warnings} warning${warnings > 1 ? "s" : ""} received`);
+    return code;
   } catch (error) {
     return fail(error);
   } finally {

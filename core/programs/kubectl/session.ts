@@ -3,7 +3,7 @@ import { readFileSync } from "../../ground/platform/rights/fs.ts";
 import { unreadWords } from "../../ground/platform/system-words.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
-import { ApiClient } from "./connection/api-client.ts";
+import { ApiClient, CLIENT_VERSION } from "./connection/api-client.ts";
 import { Discovery } from "./connection/discovery.ts";
 import { klogLine } from "./connection/klog.ts";
 import { type Kubeconfig, readKubeconfig } from "./connection/kubeconfig.ts";
@@ -58,6 +58,17 @@ export class Session {
   /** `-n` stood on the command line. */
   get namespaceGiven(): boolean {
     return this.flags.changed("namespace");
+  }
+
+  /** How many different warnings the server has sent. */
+  get warnings(): number {
+    return this.made?.client.warned.size ?? 0;
+  }
+
+  /** @throws KubectlError unless the server has the client's version */
+  async matchServerVersion(): Promise<void> {
+    const { gitVersion } = await this.client.get<{ gitVersion: string }>("/version");
+    if (gitVersion !== CLIENT_VERSION) throw new KubectlError(`server version (${gitVersion}) differs from client version (${CLIENT_VERSION})`);
   }
 
   print(text: string): void {

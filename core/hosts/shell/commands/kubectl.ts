@@ -9,45 +9,63 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "./command.ts";
 import { containerOf, execInContainer } from "./container-exec.ts";
 import { terminalOf } from "./streams.ts";
-import { Arguments } from "../../../programs/text/getopt.ts";
+import { firstWord } from "../../../programs/cobra/command.ts";
+import { FlagError, FlagSet } from "../../../programs/cobra/flags.ts";
+import { EXEC_FLAGS, givenGlobalFlags, GLOBAL, unsupportedFlag } from "../../../programs/kubectl/global-flags.ts";
 
-const OPTIONS = "namespace,n: container,c: kubeconfig: context: pod-running-timeout: stdin,i tty,t quiet,q";
+const FLAGS = [...GLOBAL, ...EXEC_FLAGS];
+/** Flags that choose the server or the user: only the API server can say what they lead to. */
+const CONNECTING = /^--(as|certificate-authority|client-|cluster|context|kubeconfig|match-server-version|password|server|tls-server-name|token|user)/;
 
-const kubectl: ShellCommand = (io, shell) => {
-  const rest = io.argv;
-  const options = new Arguments(rest, OPTIONS, 3);
-  const [verb, pod, ...words] = options.words;
+/** Where the container's command begins if no `--` stands before it: at the third argument that is not a flag. */
+function commandStart(argv: readonly string[]): number {
+  let at = -1;
+  for (let count = 0; count < 3; count++) {
+    const next = firstWord(argv.slice(at + 1), FLAGS);
+    if (next < 0) return argv.length;
+    at += next + 1;
+  }
+  return at;
+}
+
+const kubectl: ShellCommand = async (io, shell) => {
+  const { argv } = io;
   const run = shell.world.programs["kubectl"];
-  if (verb !== "exec") {
-    if (run !== undefined) return run(io);
-    io.stderr.write("The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?\n");
-    return Promise.resolve(1);
+  const fail = (text: string): number => {
+    io.stderr.write(`${text}\n`);
+    return 1;
+  };
+  if (argv[firstWord(argv, FLAGS)] !== "exec")
+    return run?.(io) ?? fail("The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?");
+  const flags = new FlagSet(FLAGS);
+  const start = commandStart(argv);
+  try {
+    if (flags.parse(argv.slice(0, start)).help && run !== undefined) return await run(io);
+  } catch (error) {
+    if (!(error instanceof FlagError)) throw error;
+    return fail(`error: ${error.message}\nSee 'kubectl exec --help' for usage.`);
   }
-  const command = words[0] === "--" ? words.slice(1) : words;
-  const wrong = options.unknown ?? options.incomplete;
-  if (wrong !== undefined) {
-    io.stderr.write(
-      `error: ${options.unknown === undefined ? `flag needs an argument: ${wrong}` : `unknown flag: ${wrong}`}\nSee 'kubectl exec --help' for usage.\n`,
-    );
-    return Promise.resolve(1);
-  }
-  if (pod === undefined || command.length === 0) {
-    io.stderr.write(
-      `error: ${pod === undefined ? "pod, type/name or --filename must be specified" : "you must specify at least one command for the container"}\n`,
-    );
-    return Promise.resolve(1);
-  }
+  const unsupported = unsupportedFlag(flags);
+  if (unsupported !== undefined) return fail(`error: ${unsupported.message}`);
+  const [, pod, ...command] = [...flags.args, ...argv.slice(start)];
+  if (pod === undefined) return fail("error: pod, type/name or --filename must be specified");
+  if (command.length === 0) return fail("error: you must specify at least one command for the container");
   const host = podHost(pod, shell.world);
   if (host === undefined && run !== undefined) return run(io);
-  if (host === undefined || (options.value("namespace") ?? "default") !== "kube-system") {
-    io.stderr.write(`Error from server (NotFound): pods "${pod}" not found\n`);
-    return Promise.resolve(1);
-  }
-  if (!rest.includes("--")) {
+  if (host === undefined || flags.string("namespace") !== "kube-system") return fail(`Error from server (NotFound): pods "${pod}" not found`);
+  if (!argv.includes("--")) {
     io.stderr.write("kubectl exec [POD] [COMMAND] is DEPRECATED and will be removed in a future version. Use kubectl exec [POD] -- [COMMAND] instead.\n");
   }
-  if (host.containers !== undefined) return execInPod(io, shell, host, pod.replace(/^pods?\//, ""), options.value("container"), command);
-  return shell.runOn(host, command.map(quote).join(" "), terminalOf(io), io.signal);
+  if (host.containers === undefined) return shell.runOn(host, command.map(quote).join(" "), terminalOf(io), io.signal);
+  const name = pod.replace(/^pods?\//, "");
+  const given = givenGlobalFlags(flags);
+  if (run !== undefined && given.some((one) => CONNECTING.test(one))) {
+    const silent = { isTerminal: false, write: (): void => undefined };
+    const review = [...given, "auth", "can-i", "create", `pods/${name}`, "--subresource=exec"];
+    // the program then reports the refusal or the failure as kubectl does
+    if ((await run({ ...io, argv: review, stdout: silent, stderr: silent })) !== 0) return run({ ...io, argv: [...given, "exec", name, "--", ...command] });
+  }
+  return execInPod(io, shell, host, name, flags.string("container") || undefined, command);
 };
 
 /** Inside the container of a static pod, with what that container sees. */

@@ -33,14 +33,15 @@ export interface Streamed {
   close(): void;
 }
 
-const AGENT_NAME = "kubectl/v1.32.5 (linux/amd64) quorum-lab";
+export const CLIENT_VERSION = "v1.32.5";
+const AGENT_NAME = `kubectl/${CLIENT_VERSION} (linux/amd64) quorum-lab`;
 /** Most of an answer that is kept: far more than any list of a lab. */
 const BODY_BYTES_MAX = 256 * 1024 * 1024;
 
 export class ApiClient {
   private readonly agent: HttpAgent;
   private readonly url: URL;
-  private readonly warned = new Set<string>();
+  readonly warned = new Set<string>();
   /** what the command is, and one name for all its requests, unless its user does not want it told */
   private readonly introduction: Readonly<Record<string, string>>;
 
@@ -163,6 +164,7 @@ export class ApiClient {
     if (target.token !== "") headers["Authorization"] = `Bearer ${target.token}`;
     else if (target.basic !== "") headers["Authorization"] = `Basic ${target.basic}`;
     if (target.asUser !== "") headers["Impersonate-User"] = target.asUser;
+    if (target.asUid !== "") headers["Impersonate-Uid"] = target.asUid;
     if (target.asGroups.length > 0) headers["Impersonate-Group"] = [...target.asGroups];
     const identity = target.serverName === "" ? host : target.serverName;
     const tls = !secure

@@ -21,6 +21,7 @@ export interface Target {
   readonly token: string;
   readonly basic: string;
   readonly asUser: string;
+  readonly asUid: string;
   readonly asGroups: readonly string[];
   /** 0: for ever */
   readonly timeoutMs: number;
@@ -68,6 +69,7 @@ export function targetOf(io: ProgramIo, config: Kubeconfig, flags: FlagSet): Tar
     token: flags.string("token") || textOf(user?.value["token"]) || textOf(material(io, config, user, "tokenFile", true)?.toString("utf8").trim()),
     basic: basicUser === "" ? "" : Buffer.from(`${basicUser}:${flags.string("password") || textOf(user?.value["password"])}`).toString("base64"),
     asUser: flags.string("as") || textOf(user?.value["as"]),
+    asUid: flags.string("as-uid"),
     asGroups: flags.strings("as-group"),
     timeoutMs: timeout === "" || timeout === "0" ? 0 : duration(timeout),
   };

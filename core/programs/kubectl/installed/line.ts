@@ -2,7 +2,7 @@
 import { firstWord } from "../../cobra/command.ts";
 import { FlagError, FlagSet } from "../../cobra/flags.ts";
 import type { ProgramIo } from "../../program.ts";
-import { GLOBAL } from "../command.ts";
+import { GLOBAL } from "../global-flags.ts";
 import { readKubeconfig } from "../connection/kubeconfig.ts";
 import { type Target, targetOf } from "../connection/target.ts";
 import { HandedFiles, NotHandedOver } from "./files.ts";

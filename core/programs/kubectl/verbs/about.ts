@@ -1,5 +1,6 @@
 /** Verbs about the server: api-resources, api-versions, version, cluster-info. */
 import { flag, type KubectlCommand } from "../command.ts";
+import { CLIENT_VERSION } from "../connection/api-client.ts";
 import { apiVersionOf, type Mapping, qualified } from "../connection/discovery.ts";
 import { KubectlError } from "../failures.ts";
 import { byText, mapAt, mapsAt, nameOf, textAt, textOf } from "../objects/json.ts";
@@ -65,8 +66,6 @@ const apiVersions: KubectlCommand = {
   },
 };
 
-const CLIENT = "v1.32.5";
-
 const version: KubectlCommand = {
   name: "version",
   short: "Print the versions of client and server",
@@ -74,8 +73,8 @@ const version: KubectlCommand = {
   run: async (session) => {
     const { flags } = session;
     const output = flags.string("output");
-    const clientVersion = { gitVersion: CLIENT, major: "1", minor: "32", platform: "linux/amd64" };
-    if (output === "") session.print(`Client Version: ${CLIENT}\nKustomize Version: v5.5.0\n`);
+    const clientVersion = { gitVersion: CLIENT_VERSION, major: "1", minor: "32", platform: "linux/amd64" };
+    if (output === "") session.print(`Client Version: ${CLIENT_VERSION}\nKustomize Version: v5.5.0\n`);
     const server = flags.bool("client") ? undefined : await session.client.get("/version", { query: { timeout: "32s" } });
     const all = { clientVersion, kustomizeVersion: "v5.5.0", ...(server === undefined ? {} : { serverVersion: server }) };
     if (output === "json") session.print(`${JSON.stringify(all, undefined, 2)}\n`);

@@ -5,6 +5,7 @@ import { Readable } from "node:stream";
 import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { KubectlError, StatusError } from "../failures.ts";
+import { EXEC_FLAGS, givenGlobalFlags } from "../global-flags.ts";
 import { isObject, type Json, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import type { Session } from "../session.ts";
 import { selectorText } from "../describers/page.ts";
@@ -117,7 +118,7 @@ const exec: KubectlCommand = {
   name: "exec",
   use: "(POD | TYPE/NAME) [-c CONTAINER] -- COMMAND [args...]",
   short: "Run a command in a container",
-  flags: [container, flag.bool("stdin", "pass the input on", { shorthand: "i" }), flag.bool("tty", "it is a terminal", { shorthand: "t" })],
+  flags: EXEC_FLAGS,
   run: async (session) => {
     const [word, command] = session.args;
     if (word === undefined) throw new KubectlError("pod, type/name or --filename must be specified");
@@ -149,9 +150,9 @@ const cp: KubectlCommand = {
     const LOCAL = args[from ? 1 : 0]!;
     if (path === "" || LOCAL === "") throw new KubectlError("filepath can not be empty");
     const remote = to && path.endsWith("/") ? path + posix.basename(LOCAL) : path;
-    const passed = ["container", "kubeconfig", "context"].filter((name) => flags.changed(name)).map((name) => `--${name}=${flags.string(name)}`);
+    const passed = [...givenGlobalFlags(flags), ...(flags.changed("container") ? [`--container=${flags.string("container")}`] : [])];
     const script = `T=$(mktemp -d) || exit; trap 'rm -rf "$T" "$T.tar"' EXIT; ${from ? COPY.out : COPY.in}`;
-    const inside = ["kubectl", "exec", "-i", "-n", namespace, ...passed, pod, "--"];
+    const inside = ["kubectl", "exec", "-i", ...passed, "-n", namespace, pod, "--"];
     return (await io.spawn?.(["bash", "-c", script, "kubectl", ...inside], { LOCAL, FOLDER: posix.dirname(remote), NAME: posix.basename(remote) })) ?? 1;
   },
 };
