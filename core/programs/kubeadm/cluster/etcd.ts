@@ -6,6 +6,7 @@ import { TlsDialer } from "../../../ground/tls/tls-dial.ts";
 import { noTls } from "../../../ground/tls/tls-info.ts";
 import { type ClusterConfiguration, durationMs, type Plan } from "../configuration.ts";
 import { manifestOf, manifestPath } from "../files/manifests.ts";
+import { patched } from "../files/patches.ts";
 import { KubeadmError, type Machine, wrapped } from "../machine.ts";
 import { type Api, SYSTEM } from "./api.ts";
 import { hostTime } from "../../host-time.ts";
@@ -91,10 +92,11 @@ export class StackedEtcd {
     machine.say('[etcd] Creating static Pod manifest for "etcd"');
     machine.makeFolder(plan.cluster.etcd.local!.dataDir, 0o700);
     const named = members.map((one) => `${this.isOwn(one) ? plan.node.name : one.name || one.ID.toString(16)}=${one.peerURLs[0]!}`);
-    machine.write(manifestPath("etcd"), manifestOf("etcd", plan, named), 0o600);
+    machine.write(manifestPath("etcd"), patched(machine, plan.node.patches, "etcd", manifestOf("etcd", plan, named)), 0o600);
     await machine.until(patience, async () => {
       const own = (await this.members()).find((one) => this.isOwn(one));
-      if (own?.isLearner === true) await this.ask((client) => client.call(ClusterService.MemberPromote, { ID: own.ID }, within(machine)));
+      if (own === undefined) throw new KubeadmError("no member id found for peer URL");
+      if (own.isLearner) await this.ask((client) => client.call(ClusterService.MemberPromote, { ID: own.ID }, within(machine)));
     });
     machine.say("[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s");
     await machine.until(patience, () => this.check());
@@ -113,11 +115,15 @@ export class StackedEtcd {
     return `https://${this.plan.node.address}:2380`;
   }
 
-  private isOwn({ peerURLs }: Member): boolean {
+  /** kubeadm compares peer URLs as text. The only exception is a URL with an address that this host had before its lab moved. */
+  private isOwn({ peerURLs: [url = ""] }: Member): boolean {
+    if (url === this.peerUrl) return true;
+    const [, host, port] = /^https:\/\/(127\.[\d.]+):(\d+)$/.exec(url) ?? [];
+    // every host resolves this one to itself
+    if (host === undefined || url === "https://127.0.0.1:2380") return false;
     const { addressBook } = this.machine.io;
-    // a lab may have had other addresses when the member joined
-    const place = (url: string): string => JSON.stringify(addressBook.resolve({ host: new URL(url).hostname, port: Number(new URL(url).port) }));
-    return peerURLs.some((url) => place(url) === place(this.peerUrl));
+    const [theirs, own] = [addressBook.resolve({ host, port: Number(port) }), addressBook.resolve({ host: this.plan.node.address, port: 2380 })];
+    return theirs.host === own.host && theirs.port === own.port;
   }
 
   private async members(): Promise<readonly Member[]> {

@@ -1,5 +1,5 @@
 /** `kubeadm join`: one more worker, or one more control plane. */
-import { type Access, kubeconfigText } from "../../../kubernetes/client/kubeconfig.ts";
+import { type Access, kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import { isReady } from "../../../kubernetes/server/conditions.ts";
 import { at, type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
@@ -19,6 +19,8 @@ import { documentsOf, given, nodeOf } from "../read-configuration.ts";
 import { commandOf, flag, NODE_FLAGS, type Phase } from "./phases.ts";
 
 const CA = `${KUBERNETES_FOLDER}/pki/ca.crt`;
+/** Phases that run after admin.conf has been written, and need no token. */
+const WITHOUT_DISCOVERY = /^control-plane-(join|prepare\/control-plane)/;
 
 /** What a joining node knows, and finds out when it first needs it. */
 class Joining {
@@ -32,12 +34,17 @@ class Joining {
   constructor(
     readonly machine: Machine,
     flags: FlagSet,
+    phase = "",
   ) {
     const document = documentsOf(machine, flags)["JoinConfiguration"];
     this.node = nodeOf(machine, flags, document);
     this.isControlPlane = flags.bool("control-plane") || at(document, "controlPlane") !== undefined;
     this.skipPhases = listAt(document, "skipPhases").map(String);
-    this.find = discoveryOf(machine, flags, document, durationMs(this.node.timeouts.discovery));
+    const isDiscoveryGiven = flags.args.length > 0 || flags.changed("discovery-file") || at(document, "discovery") !== undefined;
+    this.find =
+      WITHOUT_DISCOVERY.test(phase) && !isDiscoveryGiven
+        ? adminAccess(machine)
+        : discoveryOf(machine, flags, document, durationMs(this.node.timeouts.discovery));
   }
 
   /** The cluster, with the token for it. */
@@ -58,6 +65,13 @@ class Joining {
   async ask<T>(kubeconfig: string | undefined, work: (api: Api) => Promise<T>): Promise<T> {
     return Api.with(this.machine, kubeconfig ?? (await this.access()), durationMs(this.node.timeouts.kubernetesAPICall), work);
   }
+}
+
+/** @throws KubeadmError */
+function adminAccess(machine: Machine): () => Promise<Access> {
+  if (!machine.has(ADMIN_CONFIG))
+    throw new KubeadmError(`File ${ADMIN_CONFIG} does not exists. Please use 'kubeadm join phase control-plane-prepare' subcommands to generate it.`);
+  return async () => readAccess(ADMIN_CONFIG, (path) => machine.read(path));
 }
 
 /** @throws KubeadmError where too little is said */
@@ -261,7 +275,7 @@ export const join = commandOf<Joining>({
     flag.bool("discovery-token-unsafe-skip-ca-verification", "believe whatever authority the cluster has"),
     flag.string("tls-bootstrap-token", "the token with which the kubelet asks for its certificate"),
   ],
-  begin: (machine, flags) => new Joining(machine, flags),
+  begin: (machine, flags, phase) => new Joining(machine, flags, phase),
   end({ machine, isControlPlane }) {
     const stacked = machine.has(`${MANIFESTS}/etcd.yaml`) ? "* A new etcd member was added to the local/stacked etcd cluster." : "";
     machine.say(isControlPlane ? CONTROL_PLANE.replace("ETCD", stacked) : WORKER);

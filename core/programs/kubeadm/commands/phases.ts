@@ -17,8 +17,8 @@ export interface Workflow<Run> {
   readonly short: string;
   readonly flags: readonly FlagDefinition[];
   readonly phases: readonly Phase<Run>[];
-  /** What all phases work on. `skipPhases` are those that its configuration leaves out. */
-  begin(machine: Machine, flags: FlagSet): Promise<Run> | Run;
+  /** What all phases work on. `skipPhases` are those that its configuration leaves out. @param phase the one that is run by itself */
+  begin(machine: Machine, flags: FlagSet, phase?: string): Promise<Run> | Run;
   /** after all phases, but not after a single one */
   end?(run: Run): void;
 }
@@ -73,13 +73,13 @@ export function commandOf<Run extends { readonly skipPhases?: readonly string[] 
       await walk(run, phase.phases ?? [], `${path}/`, isOn);
     }
   };
-  const begin = async (machine: Machine, given: FlagSet): Promise<Run> => {
+  const begin = async (machine: Machine, given: FlagSet, phase?: string): Promise<Run> => {
     if (given.bool("dry-run")) machine.beginDryRun(use.split(" ")[0]!);
-    return workflow.begin(machine, given);
+    return workflow.begin(machine, given, phase);
   };
   const isBelow = (path: string, other: string): boolean => `${path}/`.startsWith(`${other}/`);
   const single = (name: string, words: string, wanted: string): Command =>
-    plain(name, words, flags, async (machine, given) => walk(await begin(machine, given), phases, "", (path) => isBelow(path, wanted)));
+    plain(name, words, flags, async (machine, given) => walk(await begin(machine, given, wanted), phases, "", (path) => isBelow(path, wanted)));
   const ofPhase = ({ name, short: words, phases: below }: Phase<Run>): Command =>
     below === undefined
       ? single(name, words, name)

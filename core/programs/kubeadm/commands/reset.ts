@@ -3,8 +3,9 @@ import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { Api } from "../cluster/api.ts";
 import { StackedEtcd } from "../cluster/etcd.ts";
-import { KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
+import { DEFAULT_CLUSTER, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
 import { kubeconfigPath } from "../files/certificates.ts";
+import { manifestPath } from "../files/manifests.ts";
 import { isFailure, type Machine } from "../machine.ts";
 import { ROOT, runChecks } from "../preflight.ts";
 import { knownPlan, ownManifest } from "./known-cluster.ts";
@@ -15,7 +16,9 @@ interface Run {
   readonly flags: FlagSet;
   readonly skipPhases?: never;
   /** undefined: the cluster cannot be asked */
-  readonly etcd: StackedEtcd | undefined;
+  readonly plan: Plan | undefined;
+  /** the etcd data directory that this run has emptied */
+  emptied?: string;
 }
 
 function warning(machine: Machine, words: string): (error: unknown) => undefined {
@@ -30,25 +33,48 @@ function empty(machine: Machine, folder: string): void {
   for (const name of machine.entries(folder)) machine.remove(`${folder}/${name}`);
 }
 
-const dataFolder = (machine: Machine): string =>
-  textAt(
-    listAt(ownManifest(machine, "etcd"), "spec.volumes").find((one) => textAt(one, "name") === "etcd-data"),
-    "hostPath.path",
-  );
+/** From the cluster's configuration, else from the manifest, else the default. "": the manifest names none. */
+function dataDirectory({ machine, plan }: Run): string {
+  const configured = plan?.cluster.etcd.local;
+  if (configured !== undefined) return configured.dataDir;
+  if (!machine.has(manifestPath("etcd"))) return DEFAULT_CLUSTER.etcd.local!.dataDir;
+  const volume = listAt(ownManifest(machine, "etcd"), "spec.volumes").find((one) => textAt(one, "name") === "etcd-data");
+  return textAt(volume, "hostPath.path");
+}
 
-async function cleanNode({ machine, flags }: Run): Promise<void> {
+async function removeEtcdMember(run: Run): Promise<void> {
+  const { machine, flags, plan } = run;
+  const data = dataDirectory(run);
+  if (data === "") return machine.say("[reset] No etcd config found. Assuming external etcd\n[reset] Please, manually reset etcd to prevent further issues");
+  if (machine.isDry) {
+    if (plan !== undefined)
+      machine.say(
+        `[dryrun] Would remove the etcd member on this node from the etcd cluster\n[dryrun] Would delete contents of the etcd data directory: ${data}`,
+      );
+    return;
+  }
+  if (plan?.cluster.etcd.local !== undefined)
+    await Api.with(machine, flags.string("kubeconfig"), 0, async (api) => (await StackedEtcd.find(machine, api, plan)).leave()).catch(
+      warning(machine, "Failed to remove etcd member, please manually remove this etcd member using etcdctl"),
+    );
+  run.emptied = data;
+  try {
+    empty(machine, data);
+    machine.say(`[reset] Deleted contents of the etcd data directory: ${data}`);
+  } catch (error) {
+    warning(machine, `Failed to delete contents of the etcd directory: "${data}", error`)(error);
+  }
+}
+
+async function cleanNode({ machine, flags, emptied }: Run): Promise<void> {
   const would = (done: string, wanted: string): string => `[reset] ${machine.isDry ? `Would ${wanted}` : done}`;
-  const data = dataFolder(machine);
   machine.say(would("Stopping the kubelet service", "stop the kubelet service"));
   if (!machine.isDry) {
     await machine.run("systemctl", "stop", "kubelet");
     for (const id of (await machine.run("crictl", "pods", "-q"))?.split("\n").filter(Boolean) ?? []) await machine.run("crictl", "rmp", "-f", id);
   }
-  // only now: nothing writes there any more
-  if (data !== "") {
-    machine.say(`${would("Deleted", "delete")} contents of the etcd data directory: ${data}`);
-    empty(machine, data);
-  }
+  // etcd ran until now, and may have written there again
+  if (emptied !== undefined) empty(machine, emptied);
   machine.say(`${would("Unmounting", "unmount")} mounted directories in "/var/lib/kubelet"`);
   const folders = [MANIFESTS, "/var/lib/kubelet", flags.string("cert-dir"), ...(flags.bool("cleanup-tmp-dir") ? [`${KUBERNETES_FOLDER}/tmp`] : [])];
   machine.say(`${would("Deleting", "delete")} contents of directories: [${folders.join(" ")}]`);
@@ -71,15 +97,13 @@ export const reset = commandOf<Run>({
     flag.bool("force", "do not ask", { shorthand: "f" }),
   ],
   async begin(machine, flags) {
-    const find = async (api: Api): Promise<StackedEtcd | undefined> => {
-      const plan: Plan = await knownPlan(machine, api, flags, "reset");
-      return dataFolder(machine) === "" ? undefined : StackedEtcd.find(machine, api, plan);
-    };
     const kubeconfig = flags.string("kubeconfig");
-    const etcd = machine.has(kubeconfig)
-      ? await Api.with(machine, kubeconfig, 0, find).catch(warning(machine, "Unable to fetch the kubeadm-config ConfigMap from cluster"))
+    const plan = machine.has(kubeconfig)
+      ? await Api.with(machine, kubeconfig, 0, (api) => knownPlan(machine, api, flags, "reset")).catch(
+          warning(machine, "Unable to fetch the kubeadm-config ConfigMap from cluster"),
+        )
       : undefined;
-    return { machine, flags, etcd };
+    return { machine, flags, plan };
   },
   phases: [
     {
@@ -94,15 +118,7 @@ export const reset = commandOf<Run>({
         await runChecks(machine, [ROOT], flags.strings("ignore-preflight-errors"));
       },
     },
-    {
-      name: "remove-etcd-member",
-      short: "Take this host's member out of etcd",
-      async run({ machine, etcd }) {
-        if (etcd === undefined) return;
-        if (machine.isDry) machine.say("[reset] Would remove the etcd member on this node from the etcd cluster");
-        else await etcd.leave().catch(warning(machine, "Failed to remove etcd member, please manually remove this etcd member using etcdctl"));
-      },
-    },
+    { name: "remove-etcd-member", short: "Remove this host's member from etcd, and delete its data", run: removeEtcdMember },
     { name: "cleanup-node", short: "Stop all pods, and delete their files", run: cleanNode },
   ],
   end: ({ machine }) =>

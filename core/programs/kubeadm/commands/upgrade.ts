@@ -17,6 +17,7 @@ import { ROOT, runChecks, sayPulling } from "../preflight.ts";
 import { columns } from "./columns.ts";
 import { imageIn, knownPlan } from "./known-cluster.ts";
 import { commandOf, DRY_RUN, flag, IGNORE, KUBECONFIG, PATCHES, type Phase, plain } from "./phases.ts";
+import { diff } from "./upgrade-diff.ts";
 import { upgradePods } from "./upgrade-pods.ts";
 
 interface Run {
@@ -246,4 +247,4 @@ You can now apply the upgrade by executing the following command:
 ${compareReleases(to, machine.version) > 0 ? `\nNote: Before you can perform this upgrade, you have to update kubeadm to ${to}.\n` : ""}`);
 });
 
-export const upgrade: Command = { use: "upgrade", short: "Upgrade a cluster to a newer version", commands: [plan, apply, node] };
+export const upgrade: Command = { use: "upgrade", short: "Upgrade a cluster to a newer version", commands: [plan, diff, apply, node] };
