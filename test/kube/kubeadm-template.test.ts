@@ -67,7 +67,7 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
 
   it("kubectl's global flags take effect, or are refused by name", async () => {
     expect(await typed("kubectl --as jane --as-uid 4711 auth whoami")).toMatch(/UID +4711/);
-    expect(await typed("kubectl --match-server-version get nodes")).toBe("error: server version (v1.32.4) differs from client version (v1.32.5)\n");
+    expect(await typed("kubectl --match-server-version get nodes")).toBe("error: server version (v1.32.4+quorum-lab) differs from client version (v1.32.5)\n");
     expect(await typed("kubectl --warnings-as-errors get componentstatuses > /dev/null; echo $?")).toMatch(/^1\nWarning: .*\nerror: 1 warning received\n$/);
     for (const verb of ["get nodes", "-n kube-system exec etcd-m1 -- true"])
       expect(await typed(`kubectl --profile cpu ${verb}`)).toBe("error: --profile is not supported by the lab's own kubectl\n");
@@ -90,7 +90,7 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
   });
 
   it("keeps etcd's data when reset skips the phase that removes the member", async () => {
-    expect(await typed("kubeadm reset -f --skip-phases remove-etcd-member > /dev/null; ls /var/lib/etcd", "m3")).toBe("member\n");
+    expect(await typed("kubeadm reset -f --skip-phases remove-etcd-member &> /dev/null; ls /var/lib/etcd", "m3")).toBe("member\n");
     expect(await typed("kubeadm join phase control-plane-join etcd --control-plane", "m3")).toContain("File /etc/kubernetes/admin.conf does not exists.");
   });
 });

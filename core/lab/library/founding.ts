@@ -14,6 +14,7 @@ import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import { runScript } from "../../hosts/shell/script-runner.ts";
 import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
 import type { ShellWorld } from "../../hosts/shell/world.ts";
+import { TEMPLATE_CONFIG } from "../../programs/kubeadm/configuration.ts";
 
 export interface FoundingOptions {
   readonly voters: readonly LabHostMachine[];
@@ -122,7 +123,7 @@ export class Founding {
         return phase === "bootstrap-token" ? `T=$(${line}) && kubeadm token delete $(sed -n 's/.*Using token: //p' <<< "$T")` : line;
       });
       const terminal = new CapturingTerminal();
-      const script = `C=/etc/kubernetes/kubeadm-config.yaml; printf %s '${config.join("---\n")}' > $C && ${steps.join(" && ")}`;
+      const script = `C=${TEMPLATE_CONFIG}; printf %s '${config.join("---\n")}' > $C && ${steps.join(" && ")}`;
       if (!this.over && (await runScript(script, { world: world, host, terminal, inner: true }, this.abort.signal)) !== 0)
         throw new Error(terminal.stderr.toString().split("\n")[0]);
     }

@@ -6,6 +6,8 @@ import { parseDuration } from "../go/duration.ts";
 export const API_VERSION = "kubeadm.k8s.io/v1beta4";
 export const KUBERNETES_FOLDER = "/etc/kubernetes";
 export const MANIFESTS = `${KUBERNETES_FOLDER}/manifests`;
+/** The configuration with which the hosts of the template `kubeadm` were set up. */
+export const TEMPLATE_CONFIG = `${KUBERNETES_FOLDER}/kubeadm-config.yaml`;
 export const CRI_SOCKET = "unix:///var/run/containerd/containerd.sock";
 export const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 /** The group of admin.conf, and the name of the ClusterRoleBinding that gives it its permissions. */

@@ -3,9 +3,10 @@
  * asks the API server and etcd. `files` is what it writes on a host, `cluster` what it writes into a cluster, `commands` what is typed.
  */
 import { kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
-import { type Command, commandName, findCommand } from "../cobra/command.ts";
+import { type Command, commandName, findCommand, firstWord } from "../cobra/command.ts";
 import { FlagError, FlagSet } from "../cobra/flags.ts";
 import { cobraUsage } from "../cobra/usage.ts";
+import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
 import type { Program } from "../program.ts";
 import { certs, kubeconfig } from "./commands/certs.ts";
 import { config } from "./commands/config.ts";
@@ -16,18 +17,22 @@ import { reset } from "./commands/reset.ts";
 import { token } from "./commands/token.ts";
 import { upgrade } from "./commands/upgrade.ts";
 import { failureText, isFailure, KubeadmError } from "./machine.ts";
+import { unsupportedCommand, unsupportedFlag } from "./unsupported.ts";
 
-const version = plain("version", "Print the version of kubeadm", [flag.string("output", "short or json", { shorthand: "o" })], (machine, flags) => {
+const version = plain("version", "Print the version of kubeadm", [flag.string("output", "yaml, json or short", { shorthand: "o" })], (machine, flags) => {
   const [gitVersion, minor] = [machine.version, String(kubernetesMinor(machine.version))];
-  const json = JSON.stringify({ clientVersion: { major: "1", minor, gitVersion, platform: "linux/amd64" } }, null, 2);
+  const info = { clientVersion: { major: "1", minor, gitVersion, platform: "linux/amd64" } };
   const long = `kubeadm version: &version.Info{Major:"1", Minor:"${minor}", GitVersion:"${gitVersion}", GitCommit:"", GitTreeState:"clean", BuildDate:"", GoVersion:"", Compiler:"", Platform:"linux/amd64"}`;
-  machine.say({ short: gitVersion, json }[flags.string("output")] ?? long);
+  const text = new Map(Object.entries({ "": long, short: gitVersion, json: JSON.stringify(info, null, 2), yaml: yamlText(info) })).get(flags.string("output"));
+  if (text === undefined) throw new KubeadmError(`invalid output format: ${flags.string("output")}`);
+  machine.say(text);
 });
 
 const root: Command = {
   use: "kubeadm",
   short: "kubeadm: easily bootstrap a secure Kubernetes cluster",
-  inherited: [{ name: "v", shorthand: "v", kind: "int", default: "0", usage: "how much is told" }],
+  inherited: [{ name: "v", shorthand: "v", kind: "int", default: "0", usage: "log verbosity; the lab's kubeadm has no verbose log" }],
+  wholeNames: true,
   commands: [certs, config, init, join, kubeconfig, reset, token, upgrade, version],
 };
 
@@ -36,20 +41,28 @@ export const kubeadm: Program = async (io) => {
   const { path, rest } = findCommand(root, io.argv.slice(Number(asksHelp)));
   const command = path.at(-1)!;
   const flags = new FlagSet([...root.inherited!, ...(command.flags ?? [])]);
+  const words = path.slice(1).map(commandName).join(" ");
   try {
-    if (flags.parse(rest).help || asksHelp || (command === root && rest.length === 0)) {
+    const absent = unsupportedCommand(`${words} ${rest[firstWord(rest, root.inherited!)] ?? ""}`.trim());
+    if (absent !== undefined) throw absent;
+    const { help } = flags.parse(rest);
+    const foreign = command.flags?.find(({ name, hidden }) => hidden === true && flags.changed(name));
+    if (foreign !== undefined) throw new FlagError(`unknown flag: --${foreign.name}`);
+    if (help || asksHelp || (command === root && rest.length === 0)) {
       io.stdout.write(`${command.long ?? command.short}\n\n${cobraUsage(path)}`);
       return 0;
     }
     const [word] = flags.args;
-    if (word !== undefined && !path.some(({ use }) => use.includes("[")))
+    if (word !== undefined && (command.run === undefined || !path.some(({ use }) => use.includes("["))))
       throw new KubeadmError(`unknown command ${JSON.stringify(word)} for "${path.map(commandName).join(" ")}"`);
+    if (flags.int("v") > 0) io.stderr.write("lab: --v has no effect: the lab's kubeadm has no verbose log\n");
     if (command.run === undefined) throw new KubeadmError(`missing subcommand; "${commandName(command)}" is not meant to be run on its own`);
     return await command.run(flags, io);
   } catch (error) {
     if (io.signal.aborted) return 130;
     if (!isFailure(error) && !(error instanceof FlagError)) throw error;
-    io.stderr.write(`${failureText(error)}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
+    const reported = (error instanceof FlagError ? unsupportedFlag(words, error.message) : undefined) ?? error;
+    io.stderr.write(`${failureText(reported)}\nTo see the stack trace of this error execute with --v=5 or higher\n`);
     return 1;
   }
 };

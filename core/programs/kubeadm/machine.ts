@@ -50,7 +50,15 @@ export class Machine {
 
   /** Where a file of the cluster is written in this run. */
   placed(path: string): string {
-    return this.dryFolder === undefined ? path : path.replace(/^\/(etc\/kubernetes(\/pki|\/manifests)?|var\/lib\/kubelet)(?=\/|$)/, this.dryFolder);
+    if (this.dryFolder === undefined) return path;
+    const usual = /^\/(etc\/kubernetes(\/pki|\/manifests)?|var\/lib\/kubelet)(?=\/|$)/;
+    return usual.test(path) ? path.replace(usual, this.dryFolder) : posix.join(this.dryFolder, posix.resolve(this.io.cwd, path));
+  }
+
+  /** The real path from which a file is read: in a dry run, what this run has written comes first. */
+  located(path: string): string {
+    const placed = this.io.path(this.placed(path));
+    return existsSync(placed) ? placed : this.io.path(path);
   }
 
   say(line: string): void {
@@ -62,7 +70,7 @@ export class Machine {
   }
 
   has(path: string): boolean {
-    return existsSync(this.io.path(this.placed(path))) || existsSync(this.io.path(path));
+    return existsSync(this.located(path));
   }
 
   /** @throws the system's error */
@@ -72,8 +80,7 @@ export class Machine {
 
   /** @throws the system's error */
   readBytes(path: string): Buffer {
-    const placed = this.io.path(this.placed(path));
-    return readFileSync(existsSync(placed) ? placed : this.io.path(path));
+    return readFileSync(this.located(path));
   }
 
   write(path: string, text: string, mode = 0o644): void {

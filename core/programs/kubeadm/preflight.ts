@@ -37,15 +37,16 @@ const portFree = (port: number): Check => ({
   },
 });
 
-export function nodeChecks({ criSocket }: NodeConfiguration): Check[] {
+/** @returns why the container runtime cannot be reached at that socket; false: it can */
+export async function runtimeProblem(machine: Machine, criSocket: string): Promise<string | false> {
   const unreachable = `container runtime is not running: failed to create new CRI runtime service: validate service connection: validate CRI v1 runtime API for endpoint "${criSocket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${criSocket.replace("unix://", "")}: connect: no such file or directory"`;
+  const isContainerd = CRI_SOCKET.endsWith(criSocket.replace(/^(unix:\/\/)?(\/var)?/, ""));
+  return (!isContainerd || (await machine.run("systemctl", "is-active", "containerd")) === undefined) && unreachable;
+}
+
+export function nodeChecks({ criSocket }: NodeConfiguration): Check[] {
   return [
-    {
-      name: "CRI",
-      look: async (machine) =>
-        (!CRI_SOCKET.endsWith(criSocket.replace(/^unix:\/\/(\/var)?/, "")) || (await machine.run("systemctl", "is-active", "containerd")) === undefined) &&
-        unreachable,
-    },
+    { name: "CRI", look: (machine) => runtimeProblem(machine, criSocket) },
     {
       name: `FileContent-${FORWARDING.replaceAll("/", "-")}`,
       look: (machine) => machine.has(FORWARDING) && machine.read(FORWARDING).trim() !== "1" && `${FORWARDING} contents are not set to 1`,

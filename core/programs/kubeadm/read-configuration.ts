@@ -40,7 +40,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 };
 /** Flags that say nothing of the configuration, and so may stand beside --config. */
 const BESIDE_CONFIG =
-  /^(config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|output|print-join-command|rootfs|skip-.*|upload-certs|v|yes)$/;
+  /^(client-name|config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|org|output|print-join-command|skip-.*|upload-certs|v|validity-period|yes)$/;
 
 function unknownFields(value: unknown, part: string, path: string): string[] {
   const known = FIELDS[part]?.split(" ");
@@ -100,11 +100,18 @@ export function documentsOf(machine: Machine, flags: FlagSet, strict = false): D
   // Real kubeadm splits this file into lines before it decodes it, which cuts the last character of little-endian UTF-16 in half.
   if (machine.readBytes(file).toString("hex", 0, 2) === "fffe")
     throw new KubeadmError("could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: incomplete UTF-16 character");
-  return readDocuments(
+  const documents = readDocuments(
     machine.read(file),
     (line) => machine.warn(`W${new Date().toISOString().replace(/^\d+-(\d+)-(\d+)T(.*)Z/, "$1$2 $3000")}       1 common.go:101] ${line}`),
     strict,
   );
+  const ignored = {
+    featureGates: Object.keys(documents["ClusterConfiguration"]?.["featureGates"] ?? {}).length > 0,
+    caCertPath: !["", `${DEFAULT_CLUSTER.certificatesDir}/ca.crt`].includes(textAt(documents["JoinConfiguration"], "caCertPath")),
+    KubeProxyConfiguration: "KubeProxyConfiguration" in documents,
+  };
+  for (const [name, isSet] of Object.entries(ignored)) if (isSet) machine.warn(`lab: ${name} in ${file} has no effect: the lab's kubeadm does not support it`);
+  return documents;
 }
 
 /** The value of a flag that was given. */

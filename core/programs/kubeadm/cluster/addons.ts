@@ -1,8 +1,10 @@
 /** CoreDNS and kube-proxy. Their objects are kubeadm's, and their pods are pretended as all others are. */
+import { parse } from "yaml";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { clusterServer, CONTROL_PLANE, imagesOf, NODE_TOKEN_GROUP, type Plan, serviceAddress } from "../configuration.ts";
+import { patched } from "../files/patches.ts";
 import type { Machine } from "../machine.ts";
 import { type Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";
 
@@ -75,6 +77,15 @@ export async function applyDns(machine: Machine, api: Api, plan: Plan): Promise<
   const isNew = machine.isDry || (await api.get("Service", SYSTEM, "kube-dns")) === undefined;
   // what an administrator has made of these stays through an upgrade
   const once = (object: KubeObject): KubeObject[] => (isNew ? [object] : []);
+  const deployment = objectOf("Deployment", SYSTEM, "coredns", {
+    metadata: { labels },
+    spec: {
+      ...(isNew && { replicas: 2 }),
+      selector: { matchLabels: labels },
+      strategy: { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 1 } },
+      template: { metadata: { labels }, spec: pod },
+    },
+  });
   await api.put(
     ...once(objectOf("ConfigMap", SYSTEM, "coredns", { data: { Corefile: corefile(cluster.networking.dnsDomain) } })),
     objectOf("ClusterRole", "", "system:coredns", {
@@ -82,15 +93,7 @@ export async function applyDns(machine: Machine, api: Api, plan: Plan): Promise<
     }),
     clusterBinding("system:coredns", "system:coredns", account("coredns")),
     objectOf("ServiceAccount", SYSTEM, "coredns"),
-    objectOf("Deployment", SYSTEM, "coredns", {
-      metadata: { labels },
-      spec: {
-        ...(isNew && { replicas: 2 }),
-        selector: { matchLabels: labels },
-        strategy: { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 1 } },
-        template: { metadata: { labels }, spec: pod },
-      },
-    }),
+    parse(patched(machine, plan.node.patches, "corednsdeployment", yamlText(deployment))) as KubeObject,
     ...once(
       objectOf("Service", SYSTEM, "kube-dns", {
         metadata: {

@@ -29,7 +29,7 @@ async function ask<T>(
     certFile: `${pki}/healthcheck-client.crt`,
     keyFile: `${pki}/healthcheck-client.key`,
   };
-  const real = (path: string | undefined): string => (path === undefined ? "" : io.path(machine.placed(path)));
+  const real = (path: string | undefined): string => (path === undefined ? "" : machine.located(path));
   const tls =
     caFile === undefined
       ? {}

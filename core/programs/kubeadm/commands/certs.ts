@@ -1,6 +1,7 @@
 /** `kubeadm certs`: when the certificates of a control plane end, and new ones; `kubeadm kubeconfig`: one for a user. */
 import type { Command } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
+import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { Api } from "../cluster/api.ts";
 import { downloadCluster } from "../cluster/configuration.ts";
 import { newCertificateKey } from "../cluster/shared-certificates.ts";
@@ -9,6 +10,7 @@ import { CERTIFICATES, kubeconfigFor } from "../files/certificates.ts";
 import { certificateOf, type Held, heldBy, renew } from "../files/renewal.ts";
 import { isFailure, KubeadmError, type Machine, wrapped } from "../machine.ts";
 import { documentsOf, given, nodeOf, planOf } from "../read-configuration.ts";
+import { unsupported } from "../unsupported.ts";
 import { columns, dateText, residual } from "./columns.ts";
 import { CONFIG, flag, KUBECONFIG, plain } from "./phases.ts";
 
@@ -29,8 +31,9 @@ async function clusterFor(machine: Machine, flags: FlagSet, who: string, quietly
 }
 
 async function checkExpiration(machine: Machine, flags: FlagSet): Promise<void> {
-  const isJson = flags.string("output") === "json";
-  const cluster = await clusterFor(machine, flags, "check-expiration", isJson);
+  const format = flags.string("output");
+  if (!["text", "json", "yaml"].includes(format)) throw unsupported(`--output ${format}`);
+  const cluster = await clusterFor(machine, flags, "check-expiration", format !== "text");
   const now = machine.now();
   const rows = heldBy(cluster).map((held) => {
     const validTo = certificateOf(machine, held)?.validTo;
@@ -38,7 +41,7 @@ async function checkExpiration(machine: Machine, flags: FlagSet): Promise<void> 
     return { ...held, end: validTo === undefined ? undefined : Date.parse(validTo), external: !machine.has(`${cluster.certificatesDir}/${signer.file}.key`) };
   });
   const [leaves, authorities] = [rows.filter(({ authority }) => authority !== ""), rows.filter(({ authority }) => authority === "")];
-  if (isJson) {
+  if (format !== "text") {
     const shown = ({ name, authority, end, external }: (typeof rows)[number]): object => ({
       name,
       expirationDate: end === undefined ? null : new Date(end).toISOString(),
@@ -53,7 +56,7 @@ async function checkExpiration(machine: Machine, flags: FlagSet): Promise<void> 
       certificates: leaves.map(shown),
       certificateAuthorities: authorities.map(shown),
     };
-    return machine.say(JSON.stringify(all, null, 2));
+    return machine.say(format === "json" ? JSON.stringify(all, null, 2) : yamlText(all).trimEnd());
   }
   const cells = ({ name, authority, end, external }: (typeof rows)[number]): string[] => {
     const issuer = authority === "" ? [] : [authority];
@@ -88,7 +91,12 @@ export const certs: Command = {
   short: "Look at the certificates of a control plane, and renew them",
   commands: [
     plain("certificate-key", "Make a key for --certificate-key", [], (machine) => machine.say(newCertificateKey())),
-    plain("check-expiration", "Show when each ends", [...FLAGS, flag.string("output", "text or json", { shorthand: "o", default: "text" })], checkExpiration),
+    plain(
+      "check-expiration",
+      "Show when each ends",
+      [...FLAGS, flag.string("output", "text, json or yaml", { shorthand: "o", default: "text" })],
+      checkExpiration,
+    ),
     {
       use: "renew",
       short: "Make new ones",

@@ -6,6 +6,7 @@ import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { clusterText } from "../cluster/configuration.ts";
 import { API_VERSION, CRI_SOCKET, DEFAULT_CLUSTER, imagesOf, NODE_TOKEN_GROUP, TIMEOUTS } from "../configuration.ts";
 import { KubeadmError, type Machine } from "../machine.ts";
+import { runtimeProblem } from "../preflight.ts";
 import { documentsOf, planOf, readDocuments } from "../read-configuration.ts";
 import { CONFIG, flag, plain } from "./phases.ts";
 
@@ -41,17 +42,18 @@ function migrate(machine: Machine, flags: FlagSet): void {
   else machine.io.stdout.write(text);
 }
 
-const IMAGE_FLAGS = [
-  CONFIG,
-  flag.string("kubernetes-version", "of this version"),
-  flag.string("image-repository", "from this registry"),
-  flag.string("cri-socket", "where the container runtime is reached"),
-];
+const IMAGE_FLAGS = [CONFIG, flag.string("kubernetes-version", "of this version"), flag.string("image-repository", "from this registry")];
 
-const images = (use: string, short: string, before: string): Command =>
-  plain(use, short, IMAGE_FLAGS, (machine, flags) => {
-    for (const image of Object.values(imagesOf(planOf(machine, flags, documentsOf(machine, flags))))) machine.say(before + image);
-  });
+function listImages(machine: Machine, flags: FlagSet): void {
+  for (const image of Object.values(imagesOf(planOf(machine, flags, documentsOf(machine, flags))))) machine.say(image);
+}
+
+async function pullImages(machine: Machine, flags: FlagSet): Promise<void> {
+  const plan = planOf(machine, flags, documentsOf(machine, flags));
+  const problem = await runtimeProblem(machine, plan.node.criSocket);
+  if (problem !== false) throw new KubeadmError(problem);
+  for (const image of Object.values(imagesOf(plan))) machine.say(`[config/images] Pulled ${image}`);
+}
 
 export const config: Command = {
   use: "config",
@@ -60,7 +62,15 @@ export const config: Command = {
     {
       use: "images",
       short: "The images of a control plane",
-      commands: [images("list", "Show them", ""), images("pull", "Fetch them; a lab's hosts have them all", "[config/images] Pulled ")],
+      commands: [
+        plain("list", "Show them", IMAGE_FLAGS, listImages),
+        plain(
+          "pull",
+          "Fetch them; a lab's hosts have them all",
+          [...IMAGE_FLAGS, flag.string("cri-socket", "where the container runtime is reached")],
+          pullImages,
+        ),
+      ],
     },
     plain(
       "migrate",

@@ -1,6 +1,6 @@
 /** `kubeadm init`: the first control plane of a cluster. */
 import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
-import { listAt } from "../../../kubernetes/server/kube-object.ts";
+import { at, listAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { applyDns, applyProxy } from "../cluster/addons.ts";
 import { ensureAdminBinding } from "../cluster/admin-binding.ts";
@@ -16,6 +16,7 @@ import { awaitHealth, awaitKubelet, restartKubelet, troubleshooting, writeKubele
 import { type Machine, wrapped } from "../machine.ts";
 import { controlPlaneChecks, etcdChecks, nodeChecks, ROOT, runChecks, sayPulling } from "../preflight.ts";
 import { documentsOf, given, planOf } from "../read-configuration.ts";
+import { INIT_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, flag, KUBECONFIG, NODE_FLAGS, type Phase } from "./phases.ts";
 
 interface Run {
@@ -26,6 +27,7 @@ interface Run {
   readonly tokens: readonly (BootstrapToken & { readonly token: string })[];
   readonly certificateKey: string;
   readonly skipPhases: readonly string[];
+  readonly dryRun: boolean;
   /** admin.conf has been given its rights in this run */
   isAdmin: boolean;
 }
@@ -235,6 +237,7 @@ const PHASES: readonly Phase<Run>[] = [
 export const init = commandOf<Run>({
   use: "init",
   short: "Set up the first control plane of a cluster",
+  phaseFlags: INIT_PHASE_FLAGS,
   phases: PHASES,
   flags: [
     ...NODE_FLAGS,
@@ -260,7 +263,8 @@ export const init = commandOf<Run>({
     const tokens = (said.length > 0 ? said : [usual]).map((one) => ({ ...one, token: one.token ?? given(flags, "token") ?? newToken() }));
     for (const { token } of tokens) partsOfToken(token);
     const skipPhases = listAt(documents["InitConfiguration"], "skipPhases").map(String);
+    const dryRun = at(documents["InitConfiguration"], "dryRun") === true;
     const kubelet = kubeletConfig(plan.cluster, documents["KubeletConfiguration"]);
-    return { machine, flags, plan, kubelet, tokens, certificateKey: plan.node.certificateKey || newCertificateKey(), skipPhases, isAdmin: false };
+    return { machine, flags, plan, kubelet, tokens, certificateKey: plan.node.certificateKey || newCertificateKey(), skipPhases, dryRun, isAdmin: false };
   },
 });

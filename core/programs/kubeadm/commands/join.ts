@@ -1,5 +1,5 @@
 /** `kubeadm join`: one more worker, or one more control plane. */
-import { type Access, kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
+import { type Access, kubeconfigText } from "../../../kubernetes/client/kubeconfig.ts";
 import { isReady } from "../../../kubernetes/server/conditions.ts";
 import { at, type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
@@ -16,17 +16,22 @@ import { awaitKubelet, restartKubelet, writeKubeletConfig, writeKubeletFlags, wr
 import { KubeadmError, type Machine, wrapped } from "../machine.ts";
 import { controlPlaneChecks, etcdChecks, fileAbsent, nodeChecks, ROOT, runChecks, sayPulling } from "../preflight.ts";
 import { documentsOf, given, nodeOf } from "../read-configuration.ts";
+import { adminAccess } from "./admin-access.ts";
+import { JOIN_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, flag, NODE_FLAGS, type Phase } from "./phases.ts";
 
 const CA = `${KUBERNETES_FOLDER}/pki/ca.crt`;
 /** Phases that run after admin.conf has been written, and need no token. */
 const WITHOUT_DISCOVERY = /^control-plane-(join|prepare\/control-plane)/;
+const ADDS_MEMBER = /^control-plane-join(\/etcd)?$/;
 
 /** What a joining node knows, and finds out when it first needs it. */
 class Joining {
   readonly node: NodeConfiguration;
   readonly isControlPlane: boolean;
   readonly skipPhases: readonly string[];
+  readonly dryRun: boolean;
+  readonly admin: string | Access;
   private readonly find: () => Promise<Access>;
   private found: Promise<Access> | undefined;
   private planned: Promise<Plan> | undefined;
@@ -40,11 +45,14 @@ class Joining {
     this.node = nodeOf(machine, flags, document);
     this.isControlPlane = flags.bool("control-plane") || at(document, "controlPlane") !== undefined;
     this.skipPhases = listAt(document, "skipPhases").map(String);
-    const isDiscoveryGiven = flags.args.length > 0 || flags.changed("discovery-file") || at(document, "discovery") !== undefined;
-    this.find =
-      WITHOUT_DISCOVERY.test(phase) && !isDiscoveryGiven
-        ? adminAccess(machine)
-        : discoveryOf(machine, flags, document, durationMs(this.node.timeouts.discovery));
+    this.dryRun = at(document, "dryRun") === true;
+    const isDiscoveryGiven =
+      flags.args.length > 0 ||
+      [...flags.names()].some((name) => /discovery|token/.test(name) && flags.changed(name)) ||
+      at(document, "discovery") !== undefined;
+    const admin = WITHOUT_DISCOVERY.test(phase) && !isDiscoveryGiven ? adminAccess(machine, this.node, ADDS_MEMBER.test(phase)) : undefined;
+    this.admin = admin ?? ADMIN_CONFIG;
+    this.find = admin === undefined ? discoveryOf(machine, flags, document, durationMs(this.node.timeouts.discovery)) : async () => admin;
   }
 
   /** The cluster, with the token for it. */
@@ -62,16 +70,9 @@ class Joining {
   }
 
   /** @param kubeconfig undefined: by the token */
-  async ask<T>(kubeconfig: string | undefined, work: (api: Api) => Promise<T>): Promise<T> {
+  async ask<T>(kubeconfig: string | Access | undefined, work: (api: Api) => Promise<T>): Promise<T> {
     return Api.with(this.machine, kubeconfig ?? (await this.access()), durationMs(this.node.timeouts.kubernetesAPICall), work);
   }
-}
-
-/** @throws KubeadmError */
-function adminAccess(machine: Machine): () => Promise<Access> {
-  if (!machine.has(ADMIN_CONFIG))
-    throw new KubeadmError(`File ${ADMIN_CONFIG} does not exists. Please use 'kubeadm join phase control-plane-prepare' subcommands to generate it.`);
-  return async () => readAccess(ADMIN_CONFIG, (path) => machine.read(path));
 }
 
 /** @throws KubeadmError where too little is said */
@@ -172,7 +173,7 @@ function ofControlPlane(name: string, short: string, work: (run: Joining, plan: 
 }
 
 const withEtcd = (run: Joining, plan: Plan, work: (etcd: StackedEtcd) => Promise<void>): Promise<void> =>
-  run.ask(ADMIN_CONFIG, async (api) => work(await StackedEtcd.find(run.machine, api, plan)));
+  run.ask(run.admin, async (api) => work(await StackedEtcd.find(run.machine, api, plan)));
 
 const PHASES: readonly Phase<Joining>[] = [
   { name: "preflight", short: "Look whether the host is fit, and find the cluster", run: preflight },
@@ -230,7 +231,7 @@ const PHASES: readonly Phase<Joining>[] = [
           );
       }),
       ofControlPlane("mark-control-plane", "Give the node its role and its taint", (run) =>
-        run.ask(ADMIN_CONFIG, (api) => markControlPlane(run.machine, api, run.node)),
+        run.ask(run.admin, (api) => markControlPlane(run.machine, api, run.node)),
       ),
     ],
   },
@@ -265,6 +266,7 @@ Run 'kubectl get nodes' to see this node join the cluster.
 export const join = commandOf<Joining>({
   use: "join [api-server-endpoint]",
   short: "Join this host to a cluster",
+  phaseFlags: JOIN_PHASE_FLAGS,
   phases: PHASES,
   flags: [
     ...NODE_FLAGS,

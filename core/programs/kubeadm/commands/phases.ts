@@ -2,6 +2,7 @@
 import type { Command } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
 import { KubeadmError, Machine, wrapped } from "../machine.ts";
+import { flagsOfPhase, isBelow, type PhaseFlags } from "./phase-flags.ts";
 
 export interface Phase<Run> {
   readonly name: string;
@@ -17,7 +18,8 @@ export interface Workflow<Run> {
   readonly short: string;
   readonly flags: readonly FlagDefinition[];
   readonly phases: readonly Phase<Run>[];
-  /** What all phases work on. `skipPhases` are those that its configuration leaves out. @param phase the one that is run by itself */
+  readonly phaseFlags: PhaseFlags;
+  /** What all phases work on. `skipPhases` are those that its configuration leaves out, and `dryRun` comes from there too. @param phase the one that is run by itself */
   begin(machine: Machine, flags: FlagSet, phase?: string): Promise<Run> | Run;
   /** after all phases, but not after a single one */
   end?(run: Run): void;
@@ -64,7 +66,7 @@ function pathsOf<Run>(phases: readonly Phase<Run>[], above = ""): string[] {
   return phases.flatMap(({ name, phases: below = [] }) => [above + name, ...pathsOf(below, `${above}${name}/`)]);
 }
 
-export function commandOf<Run extends { readonly skipPhases?: readonly string[] }>(workflow: Workflow<Run>): Command {
+export function commandOf<Run extends { readonly skipPhases?: readonly string[]; readonly dryRun?: boolean }>(workflow: Workflow<Run>): Command {
   const { use, short, flags, phases } = workflow;
   const walk = async (run: Run, some: readonly Phase<Run>[], above: string, isOn: (path: string) => boolean): Promise<void> => {
     for (const phase of some) {
@@ -74,12 +76,16 @@ export function commandOf<Run extends { readonly skipPhases?: readonly string[] 
     }
   };
   const begin = async (machine: Machine, given: FlagSet, phase?: string): Promise<Run> => {
-    if (given.bool("dry-run")) machine.beginDryRun(use.split(" ")[0]!);
-    return workflow.begin(machine, given, phase);
+    const run = await workflow.begin(machine, given, phase);
+    if (given.changed("dry-run") ? given.bool("dry-run") : run.dryRun === true) machine.beginDryRun(use.split(" ")[0]!);
+    return run;
   };
-  const isBelow = (path: string, other: string): boolean => `${path}/`.startsWith(`${other}/`);
-  const single = (name: string, words: string, wanted: string): Command =>
-    plain(name, words, flags, async (machine, given) => walk(await begin(machine, given, wanted), phases, "", (path) => isBelow(path, wanted)));
+  const single = (name: string, words: string, wanted: string): Command => {
+    const taken = flagsOfPhase(workflow.phaseFlags, wanted);
+    // the others stay defined, because `begin` reads their defaults
+    const own = flags.map((one) => ({ ...one, hidden: !taken.has(one.name) }));
+    return plain(name, words, own, async (machine, given) => walk(await begin(machine, given, wanted), phases, "", (path) => isBelow(path, wanted)));
+  };
   const ofPhase = ({ name, short: words, phases: below }: Phase<Run>): Command =>
     below === undefined
       ? single(name, words, name)

@@ -3,12 +3,13 @@ import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { Api } from "../cluster/api.ts";
 import { StackedEtcd } from "../cluster/etcd.ts";
-import { DEFAULT_CLUSTER, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
+import { CRI_SOCKET, DEFAULT_CLUSTER, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
 import { kubeconfigPath } from "../files/certificates.ts";
 import { manifestPath } from "../files/manifests.ts";
 import { isFailure, type Machine } from "../machine.ts";
-import { ROOT, runChecks } from "../preflight.ts";
+import { ROOT, runChecks, runtimeProblem } from "../preflight.ts";
 import { knownPlan, ownManifest } from "./known-cluster.ts";
+import { RESET_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, DRY_RUN, flag, IGNORE, KUBECONFIG } from "./phases.ts";
 
 interface Run {
@@ -71,7 +72,9 @@ async function cleanNode({ machine, flags, emptied }: Run): Promise<void> {
   machine.say(would("Stopping the kubelet service", "stop the kubelet service"));
   if (!machine.isDry) {
     await machine.run("systemctl", "stop", "kubelet");
-    for (const id of (await machine.run("crictl", "pods", "-q"))?.split("\n").filter(Boolean) ?? []) await machine.run("crictl", "rmp", "-f", id);
+    const problem = await runtimeProblem(machine, flags.string("cri-socket") || CRI_SOCKET);
+    if (problem !== false) machine.warn(`[reset] Failed to remove containers: ${problem}`);
+    else for (const id of (await machine.run("crictl", "pods", "-q"))?.split("\n").filter(Boolean) ?? []) await machine.run("crictl", "rmp", "-f", id);
   }
   // etcd ran until now, and may have written there again
   if (emptied !== undefined) empty(machine, emptied);
@@ -87,6 +90,7 @@ async function cleanNode({ machine, flags, emptied }: Run): Promise<void> {
 export const reset = commandOf<Run>({
   use: "reset",
   short: "Undo what kubeadm init or kubeadm join did to this host",
+  phaseFlags: RESET_PHASE_FLAGS,
   flags: [
     DRY_RUN,
     IGNORE,

@@ -23,6 +23,10 @@ const CREATE_FLAGS = [
 
 async function create(machine: Machine, flags: FlagSet): Promise<void> {
   const [made = newToken()] = flags.args;
+  const usages = flags.strings("usages").filter((one) => one !== "signing" && one !== "authentication");
+  if (usages.length > 0) throw new KubeadmError(`invalid bootstrap token usage string: ${usages.join(",")}, valid usage options: signing,authentication`);
+  const group = flags.strings("groups").find((one) => !/^system:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]$/.test(one));
+  if (group !== undefined) throw new KubeadmError(`bootstrap group "${group}" is invalid (must match \\Asystem:bootstrappers:[a-z0-9:-]{0,255}[a-z0-9]\\z)`);
   const secret = tokenSecret(
     made,
     {

@@ -16,6 +16,7 @@ import { KubeadmError, type Machine, wrapped } from "../machine.ts";
 import { ROOT, runChecks, sayPulling } from "../preflight.ts";
 import { columns } from "./columns.ts";
 import { imageIn, knownPlan } from "./known-cluster.ts";
+import { UPGRADE_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, DRY_RUN, flag, IGNORE, KUBECONFIG, PATCHES, type Phase, plain } from "./phases.ts";
 import { diff } from "./upgrade-diff.ts";
 import { upgradePods } from "./upgrade-pods.ts";
@@ -157,6 +158,7 @@ const FLAGS = [
 const apply = commandOf<Run>({
   use: "apply [version]",
   short: "Upgrade the cluster, and its first control plane",
+  phaseFlags: UPGRADE_PHASE_FLAGS,
   flags: [
     ...FLAGS,
     flag.bool("force", "although some requirements are not met; does not ask", { shorthand: "f" }),
@@ -199,6 +201,7 @@ const apply = commandOf<Run>({
 const node = commandOf<Run>({
   use: "node",
   short: "Bring this node to the version that the cluster has been upgraded to",
+  phaseFlags: UPGRADE_PHASE_FLAGS,
   flags: FLAGS,
   begin: (machine, flags) => begin(machine, flags, "upgrade"),
   phases: [

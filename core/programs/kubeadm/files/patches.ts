@@ -2,7 +2,7 @@
 import { parse, parseAllDocuments } from "yaml";
 import { yamlValue } from "../../../ground/platform/yaml-value.ts";
 import { jsonMerge, jsonPatch, strategicMerge } from "../../../kubernetes/schema/index.ts";
-import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
+import { type JsonMap, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { KubeadmError, type Machine } from "../machine.ts";
 
@@ -43,6 +43,6 @@ export function patched(machine: Machine, folder: string, target: string, text: 
 function applied(object: JsonMap, kind: string, patch: unknown): JsonMap {
   if (kind === "json") return jsonPatch(object, patch as unknown[]) as JsonMap;
   // a kubelet's configuration has no lists that are merged by a key
-  if (kind === "merge" || object["kind"] !== "Pod") return jsonMerge(object, patch) as JsonMap;
-  return strategicMerge({ apiVersion: "v1", kind: "Pod" }, object, patch as JsonMap);
+  if (kind === "merge" || object["kind"] === "KubeletConfiguration") return jsonMerge(object, patch) as JsonMap;
+  return strategicMerge({ apiVersion: textAt(object, "apiVersion"), kind: textAt(object, "kind") }, object, patch as JsonMap);
 }
