@@ -229,7 +229,7 @@ export class LabHostMachine implements ShellHost {
     if (this.pods !== undefined) return this.pods.dataDirectory();
     // a host on which etcd is still to be installed
     if (!this.services.has("etcd.service")) return "/var/lib/etcd";
-    const unit = this.services.onDisk("etcd");
+    const unit = this.services.nextStart("etcd");
     return dataDirectoryOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);
   }
 
@@ -422,11 +422,12 @@ export class LabHostMachine implements ShellHost {
     });
   }
 
-  private unitSettings(): ReadonlyMap<string, string> {
+  /** The flags that the next start of the etcd service would get, from the files as they are now. */
+  unitSettings(): ReadonlyMap<string, string> {
     try {
       if (this.pods !== undefined) return this.pods.memberSettings();
       if (!this.services.has("etcd.service")) return new Map();
-      const unit = this.services.onDisk("etcd");
+      const unit = this.services.nextStart("etcd");
       return settingsOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);
     } catch (error) {
       // what cannot be read: its start will say what is wrong with it

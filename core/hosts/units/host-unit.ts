@@ -85,7 +85,7 @@ export function checkLoaded(name: string, source: UnitSource, flaw: Flaw): void 
 }
 
 /** %n, %N, %H and the other specifiers that units of a lab meet. */
-function specified(text: string, name: string, hostName: string): string {
+export function specified(text: string, name: string, hostName: string): string {
   const plain = name.replace(/\.\w+$/, "");
   const values: Readonly<Record<string, string>> = {
     n: name,

@@ -238,3 +238,12 @@ describe("the journal", () => {
     expect((await again.read()).map((line) => line.text)).toEqual(["kept"]);
   });
 });
+
+describe("the next start of a service", () => {
+  it("has its environment files read, and its specifiers and variables expanded", () => {
+    mkdirSync(join(folder, "host/etc/default"));
+    writeFileSync(join(folder, "host/etc/default/etcd"), "ETCD_DATA_DIR=/srv/etcd\nARGS=--name one\n");
+    unit("etcd.service", "[Service]\nEnvironment=ETCD_DATA_DIR=/var/lib/etcd\nEnvironmentFile=-/etc/default/%p\nExecStart=/usr/bin/etcd $ARGS\n");
+    expect(manager.nextStart("etcd")).toMatchObject({ command: ["/usr/bin/etcd", "--name", "one"], environment: { ETCD_DATA_DIR: "/srv/etcd" } });
+  });
+});

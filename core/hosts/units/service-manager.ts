@@ -2,13 +2,14 @@
 import type { Clock } from "../../ground/platform/clock.ts";
 import { type ServiceDesk, type UnitActivity, UnitError, type UnitStatus, type UnitVerdict } from "../shell/world.ts";
 import type { HostTree } from "../files/host-tree.ts";
-import { type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
+import { type HostUnit, loadFiles, specified, type UnitPlace } from "./host-unit.ts";
 import type { Journal } from "./journal.ts";
 import type { StartProgram } from "./service-runner.ts";
 import { ServiceUnit } from "./service-unit.ts";
 import { parseTimer } from "./timer-file.ts";
 import { TimerUnit } from "./timer-unit.ts";
-import { parseUnit, type UnitFile } from "./unit-file.ts";
+import { environmentOf } from "./unit-environment.ts";
+import { expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
 import { KINDS, TRANSIENT, UnitFolder, type UnitSource } from "./unit-folder.ts";
 import type { UnitState } from "./unit-state.ts";
 
@@ -86,8 +87,20 @@ export class ServiceManager implements ServiceDesk {
    * @throws UnitFileError, UnitError
    */
   onDisk(name: string): UnitFile {
-    const [own, ...dropIns] = this.files(name);
-    return parseUnit(own!.text, ...dropIns.map(({ text }) => text));
+    const [own, ...dropIns] = this.files(name).map(({ text }) => specified(text, this.find(name).name, this.place.hostName()));
+    return parseUnit(own!, ...dropIns);
+  }
+
+  /**
+   * What the next start of a service would run after a daemon-reload, with its environment files read and its variables expanded.
+   * @throws UnitFileError, UnitError
+   */
+  nextStart(name: string): Pick<UnitFile, "command" | "environment" | "workingDirectory"> {
+    const unit = this.onDisk(name);
+    const read = environmentOf(unit, this.place.tree);
+    // a missing file is reported by the start itself
+    const environment = typeof read === "string" ? unit.environment : read;
+    return { command: expandWords(unit.command, environment), environment, workingDirectory: unit.workingDirectory };
   }
 
   /** @param except units that are not started along with it */

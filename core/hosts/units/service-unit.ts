@@ -1,15 +1,14 @@
 /** One service of a host: started, watched, restarted as its policy says. What systemd would write to the journal stands there too. */
-import { readFileSync } from "node:fs";
 import type { Timer } from "../../ground/platform/clock.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../shell/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
 import { restarts, endText, isClean } from "./service-end.ts";
 import type { RunningService, ServiceEnd } from "./service-runner.ts";
-import { type ExecLine, expandWords, parseEnvironmentFile, parseUnit, type UnitFile } from "./unit-file.ts";
+import { type ExecLine, expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
 import type { UnitState } from "./unit-state.ts";
 import { ROOT } from "../../ground/platform/rights/user.ts";
-import { statAt } from "../../ground/platform/node/in-the-way.ts";
+import { environmentOf } from "./unit-environment.ts";
 import { type FailedStep, prepareUser } from "./unit-user.ts";
 
 /** A start returns at the latest after this long; a member that has no quorum goes on trying. */
@@ -179,7 +178,7 @@ export class ServiceUnit implements HostUnit {
       return;
     }
     this.starts.push(now);
-    const environment = this.environment();
+    const environment = environmentOf(this.file, this.place.tree);
     if (typeof environment === "string") {
       this.note(`${this.name}: Failed to load environment files: ${environment}`);
       this.note(`${this.name}: Failed with result 'resources'.`);
@@ -301,7 +300,7 @@ export class ServiceUnit implements HostUnit {
 
   /** A command beside the main one, to its end. */
   private async aside(line: ExecLine, given?: Readonly<Record<string, string>>): Promise<ServiceEnd> {
-    const environment = given ?? this.environment();
+    const environment = given ?? environmentOf(this.file, this.place.tree);
     if (typeof environment === "string") return { code: 1, signal: null, failure: environment };
     const running = this.run(line, { ...environment, ...(this.running?.pid !== undefined && { MAINPID: String(this.running.pid) }) });
     if ("code" in running) return running;
@@ -333,17 +332,6 @@ export class ServiceUnit implements HostUnit {
     const running = this.place.startProgram(expandWords(command, environment), environment, this.file.workingDirectory, log, how);
     if (running === undefined) return failed({ code: 203, what: `locate executable ${command[0]}`, why: "No such file or directory" });
     return (started.running = running);
-  }
-
-  /** Environment= and what the files say; a sentence where one is missing. */
-  private environment(): Readonly<Record<string, string>> | string {
-    const all: Record<string, string> = { ...this.file.environment };
-    for (const { path, optional } of this.file.environmentFiles) {
-      const found = statAt(this.place.tree, path);
-      if (found?.isFile() === true) Object.assign(all, parseEnvironmentFile(readFileSync(this.place.tree.real(path), "utf8")));
-      else if (!optional) return found?.isDirectory() === true ? "Is a directory" : "No such file or directory";
-    }
-    return all;
   }
 
   /** Until it is ready, has ended, or the wait is over; a oneshot service is waited for to its end. */

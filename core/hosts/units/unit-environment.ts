@@ -1,0 +1,16 @@
+/** The environment that a service is started with. */
+import { readFileSync } from "node:fs";
+import { statAt } from "../../ground/platform/node/in-the-way.ts";
+import type { HostTree } from "../files/host-tree.ts";
+import { parseEnvironmentFile, type UnitFile } from "./unit-file.ts";
+
+/** Environment= and the contents of each EnvironmentFile=. @returns the error message if a required file is missing */
+export function environmentOf(unit: UnitFile, tree: HostTree): Readonly<Record<string, string>> | string {
+  const all: Record<string, string> = { ...unit.environment };
+  for (const { path, optional } of unit.environmentFiles) {
+    const found = statAt(tree, path);
+    if (found?.isFile() === true) Object.assign(all, parseEnvironmentFile(readFileSync(tree.real(path), "utf8")));
+    else if (!optional) return found?.isDirectory() === true ? "Is a directory" : "No such file or directory";
+  }
+  return all;
+}
