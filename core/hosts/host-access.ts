@@ -28,7 +28,9 @@ export interface ClientAccess {
  */
 export function accessOf(own: HostAddress, settings: ReadonlyMap<string, string>, tree: HostTree): ClientAccess {
   const urls = (settings.get("listen-client-urls") ?? "").split(",").map((url) => url.trim());
-  if (!urls.some((url) => url.startsWith("https://")) || urls.some((url) => url.startsWith("http://"))) return { url: clientUrlOf(own), tls: undefined };
+  // a plaintext listener on an additional port does not help with the usual one
+  const isPlain = urls.some((url) => url.startsWith("http://") && URL.parse(url)?.port === URL.parse(clientUrlOf(own))?.port);
+  if (!urls.some((url) => url.startsWith("https://")) || isPlain) return { url: clientUrlOf(own), tls: undefined };
   const section = sectionOf(settings.get("client-transport-security"));
   const file = (name: string): string => section[name] ?? settings.get(name) ?? "";
   const [cert, key] = [file("cert-file"), file("key-file")];

@@ -48,6 +48,7 @@ const FOLDERS = [
   "/root",
   "/opt",
   "/tmp",
+  "/var/backups",
   "/var/lib",
   "/var/log",
   "/etc/cron.d",
