@@ -183,6 +183,7 @@ const may = {
     "kubernetes/schema",
     "kubernetes/server",
     "etcd/client",
+    "etcd/membership",
     "programs",
     "programs/etcdutl",
     "programs/haproxy",

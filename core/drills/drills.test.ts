@@ -402,6 +402,8 @@ function eyes(change: Partial<Eyes>): Eyes {
     kubeletBootProblem: blind,
     run: blind,
     chaos: () => undefined,
+    nextSettings: () => new Map(),
+    starts: () => [],
     dangers: () => [],
     ...change,
   };
@@ -438,7 +440,9 @@ describe("checks", () => {
   it("see two clusters, different data and a database that is too big", async () => {
     const two = { status: (host: string) => Promise.resolve({ ...status, cluster: host }), hash: (host: string) => Promise.resolve(host === "m1" ? 1 : 2) };
     expect(await verdict("cluster: {hosts: all}", two)).toMatchObject({ passed: false, reason: "more than one cluster: m1 is in m1, m2 is in m2" });
-    expect(await verdict("same-data: {hosts: all}", two)).toMatchObject({ passed: false, reason: "different data at revision 5: hash 1 on m1; hash 2 on m2" });
+    expect((await verdict("same-data: {hosts: all}", two)).reason).toBe("m1 and m2 are not all in the same cluster, so their data cannot be compared");
+    const one = { ...two, status: () => Promise.resolve(status) };
+    expect(await verdict("same-data: {hosts: all}", one)).toMatchObject({ passed: false, reason: "different data at revision 5: hash 1 on m1; hash 2 on m2" });
     expect(await verdict("db: {hosts: all, below: 5MB}", two)).toMatchObject({
       passed: false,
       reason: "the database of m1 is 10.0 MB; it should be below 5MB",

@@ -81,6 +81,8 @@ function wrongValue(type: ArgType, value: unknown, hosts: readonly string[]): st
       return value === "all" || (Array.isArray(value) && value.length > 0 && value.every((one) => hosts.includes(String(one))))
         ? undefined
         : `is all or a list of ${hosts.join(", ")}`;
+    case "host-or-hosts":
+      return wrongValue(Array.isArray(value) || value === "all" ? "hosts" : "host", value, hosts);
     case "words":
       return Array.isArray(value) && value.length > 0 ? undefined : "is a list";
     case "pattern":

@@ -6,6 +6,7 @@ import type { Availability } from "../run/availability.ts";
 import type { Danger } from "../run/dangers.ts";
 import type { AccessControl } from "./access-control.ts";
 import type { Ledger } from "../run/ledger.ts";
+import type { MemberStart } from "../run/member-history.ts";
 
 export interface MemberRow {
   /** hex */
@@ -100,6 +101,10 @@ export interface Eyes {
   /** why the kubelet would not run after a reboot; undefined if it would */
   kubeletBootProblem(host: string): string | undefined;
   run(host: string, line: string): Promise<CommandResult>;
+  /** flags that the next start of the host's etcd service would get */
+  nextSettings(host: string): ReadonlyMap<string, string>;
+  /** the etcd processes that have been the host's member since the hand-over, oldest first */
+  starts(host: string): readonly MemberStart[];
   /** undefined where no faults come */
   chaos(): ChaosState | undefined;
   /** dangerous acts seen so far */

@@ -19,6 +19,11 @@ export function all(verdicts: readonly (Verdict | undefined)[], otherwise: strin
   return verdicts.find((one): one is Verdict => one !== undefined && !one.passed) ?? good(otherwise);
 }
 
+/** The first that is bad, or all the reasons together. */
+export function each(verdicts: readonly Verdict[]): Verdict {
+  return all(verdicts, verdicts.map(({ reason }) => reason).join("; "));
+}
+
 export const list = (words: readonly string[]): string => (words.length <= 1 ? (words[0] ?? "none") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)!}`);
 export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 export const unreachable = (hosts: readonly string[]): Verdict => bad(`etcd on ${list(hosts)} does not respond; check that it is running`);

@@ -116,10 +116,10 @@ type SetupVerb = (run: DrillRun, words: readonly string[], io: ProgramIo) => Pro
 
 /** Words for set-ups only. */
 const setupVerbs: Readonly<Record<string, SetupVerb>> = {
-  /** drill mark NAME: a moment that checks can name */
-  async mark(run, [name = ""]) {
+  /** drill mark NAME [PREFIX]: a moment that checks can name, with the keys under PREFIX as they are then */
+  async mark(run, [name = "", prefix]) {
     if (!/^[a-z][a-z0-9-]*$/.test(name)) throw new Error("how is the mark called?");
-    await run.mark(name);
+    await run.mark(name, prefix);
   },
   /** drill writes N: waits for N more acknowledged writes of the workload */
   async writes(run, [count = ""], io) {

@@ -22,6 +22,7 @@ import { drillProgram } from "./drill-program.ts";
 import { clientOf } from "./host-client.ts";
 import { LabEyes } from "./lab-eyes.ts";
 import { Ledger } from "./ledger.ts";
+import { MemberHistory } from "./member-history.ts";
 import type { CommandLine, Report, TimelineLine } from "./report.ts";
 import { type CheckOutcome, score } from "./score.ts";
 import { Watchman } from "./watchman.ts";
@@ -78,6 +79,7 @@ export class DrillRun {
   readonly availability: Availability;
   private readonly apiProbe: ApiProbe | undefined;
   private readonly watchman: Watchman;
+  private readonly history: MemberHistory;
   private writer: Writer | undefined;
   private day: ChaosDay | undefined;
   private phase: Phase = "set-up";
@@ -140,8 +142,10 @@ export class DrillRun {
     this.drill = drill;
     this.apiProbe = hasKubernetesApi(drill) ? new ApiProbe({ hosts: lab.hosts, home: lab.machine(drill.host), clock: options.clock }) : undefined;
     this.availability = this.apiProbe ?? this.ledger;
+    this.history = new MemberHistory(lab.hosts, options.clock);
     this.eyes = new LabEyes({
       lab,
+      history: this.history,
       availability: this.availability,
       ledger: this.ledger,
       now: () => options.clock.now(),
@@ -241,6 +245,7 @@ export class DrillRun {
     this.phase = "over";
     this.monitor.close();
     this.watchman.stop();
+    this.history.stop();
     await this.day?.stop();
     await this.writer?.stop();
     this.apiProbe?.close();
@@ -258,12 +263,13 @@ export class DrillRun {
 
   // for the `drill` program, while the set-up runs
 
-  async mark(name: string): Promise<number> {
-    const { revision } = await patiently(
-      () => this.eyes.range("mark", false),
+  /** @param prefix the keys under it are recorded too */
+  async mark(name: string, prefix?: string): Promise<number> {
+    const { revision, kvs } = await patiently(
+      () => this.eyes.range(prefix ?? "mark", prefix !== undefined),
       () => this.pause(300),
     );
-    this.ledger.marks.set(name, { name, at: this.options.clock.now(), revision });
+    this.ledger.marks.set(name, { name, at: this.options.clock.now(), revision, ...(prefix !== undefined && { recorded: { prefix, kvs } }) });
     return revision;
   }
 
@@ -353,6 +359,7 @@ export class DrillRun {
   private async handOver(): Promise<void> {
     await Promise.all([this.recordAccessControl(false), this.watchman.start()]);
     this.handover = { at: this.options.clock.now(), cluster: this.watchman.main };
+    this.history.start();
     this.atHandover = await this.check();
     // checks of a broken cluster wait for their timeouts, which is not the learner's time
     this.handover.at = this.options.clock.now();
@@ -413,6 +420,7 @@ export class DrillRun {
     this.phase = "over";
     this.monitor.close();
     this.watchman.stop();
+    this.history.stop();
     const endedAt = this.options.clock.now();
     this.note(endedAt, "drill", "", "the drill ends");
     return this.account(solution, checks, endedAt, await this.presentKeys());

@@ -19,6 +19,7 @@ import { kubeletBootProblem } from "./kubelet-boot.ts";
 import { apiserverUrl, KubernetesClients } from "./kubernetes-clients.ts";
 import { memberExposures, observeAccessControl } from "./observe-access-control.ts";
 import type { Ledger } from "./ledger.ts";
+import type { MemberHistory, MemberStart } from "./member-history.ts";
 import { clientOf } from "./host-client.ts";
 import { withOwnKubectl } from "../../hosts/shell/programs.ts";
 
@@ -41,6 +42,7 @@ export interface LabEyesOptions {
   readonly lab: Lab;
   readonly ledger: Ledger;
   readonly availability: Availability;
+  readonly history: MemberHistory;
   readonly now: () => number;
   readonly handover: () => { readonly at: number; readonly cluster: string };
   /** hosts in the order in which they should be asked */
@@ -81,6 +83,12 @@ export class LabEyes implements Eyes {
   }
   chaos(): ChaosState | undefined {
     return this.options.chaos();
+  }
+  starts(host: string): readonly MemberStart[] {
+    return this.options.history.starts(host);
+  }
+  nextSettings(host: string): ReadonlyMap<string, string> {
+    return this.options.lab.machine(host).unitSettings();
   }
   close(): void {
     for (const client of this.clients.values()) client.close();

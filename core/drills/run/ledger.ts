@@ -2,6 +2,7 @@
  * What the workload wrote, and what of it was acknowledged, when and by which cluster. From it come the two numbers of a recovery:
  * RPO, the acknowledged writes that are lost, by name, and RTO, the time in which writes failed. Pure: times are handed in.
  */
+import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
 import { type Availability, type Outage, outagesOf } from "./availability.ts";
 
 export interface Write {
@@ -25,6 +26,8 @@ export interface Mark {
   readonly at: number;
   /** the store's, at that time */
   readonly revision: number;
+  /** the keys under a prefix at that time, which a compaction or a restore would make unreadable */
+  readonly recorded?: { readonly prefix: string; readonly kvs: readonly KeyValue[] };
 }
 
 export const LEDGER_PREFIX = "/ledger/";

@@ -1,7 +1,10 @@
+import type { Args } from "../args.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, plural, seconds } from "../verdict.ts";
 
 const PART_MS = 30_000;
+/** By check, the modification times of all valid snapshots that it has seen: a rotation may rename them or reuse their names. */
+const seenBy = new WeakMap<Args, Set<number>>();
 
 /** Every file in the folder must be a whole snapshot; those that the set-up spoiled itself are counted with `spoiled`. */
 const evaluate: Evaluate = async (args, eyes) => {
@@ -25,12 +28,15 @@ const evaluate: Evaluate = async (args, eyes) => {
   const age = eyes.now() - newest;
   const said = `${plural(whole.length, "valid snapshot")} in ${folder}${newest === 0 ? "" : `, the newest ${seconds(age)} old`}`;
   const spoiled = args.has("spoiled") ? args.number("spoiled") : 0;
+  const seen = new Set([...(seenBy.get(args) ?? []), ...whole.map(({ changedAt }) => changedAt)]);
+  seenBy.set(args, seen);
   return all(
     [
       broken.length > spoiled ? bad(`${said}; ${list(broken)} cannot be restored`) : undefined,
       args.has("at-least") && whole.length < args.number("at-least") ? bad(`${said}; there should be ${args.number("at-least")} or more`) : undefined,
       args.has("at-most") && whole.length > args.number("at-most") ? bad(`${said}; there should be ${args.number("at-most")} or fewer`) : undefined,
       args.has("newest-within") && age > args.ms("newest-within") ? bad(`${said}; it should be at most ${args.text("newest-within")} old`) : undefined,
+      args.flag("rotated") && seen.size <= whole.length ? bad(`${said}; no old one has been deleted yet`) : undefined,
     ],
     said,
   );
@@ -38,7 +44,7 @@ const evaluate: Evaluate = async (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "backups",
-  takes: { host: "host!", folder: "text!", "at-least": "number", "at-most": "number", "newest-within": "duration", spoiled: "number" },
+  takes: { host: "host!", folder: "text!", "at-least": "number", "at-most": "number", "newest-within": "duration", spoiled: "number", rotated: "boolean" },
   slow: true,
   evaluate,
 };

@@ -1,3 +1,4 @@
+import { computeMemberId } from "../../../etcd/membership/ids.ts";
 import type { CheckKind } from "../kind.ts";
 import { statuses } from "../looks.ts";
 import { bad, type Evaluate, good, unreachable } from "../verdict.ts";
@@ -16,7 +17,15 @@ const evaluate: Evaluate = async (args, eyes) => {
         ? `the cluster ID changed to ${id}: this is a new cluster, not the original one`
         : `the cluster ID is still ${id}: this is the original cluster, not a new one`,
     );
+  if (args.has("token")) {
+    // the flag may have been changed since, but the IDs of the first members were computed from the token
+    const token = args.text("token");
+    const fits = (await eyes.members()).some((row) => BigInt(`0x${row.id}`) === BigInt.asUintN(64, computeMemberId(row.peerUrls, token)));
+    return fits
+      ? good(`the cluster was created with the token ${token}`)
+      : bad(`the cluster was not created with the token ${token}, which is read only at a start with an empty data directory`);
+  }
   return good(`every member reports the cluster ID ${id}`);
 };
 
-export const kind: CheckKind = { name: "cluster", takes: { hosts: "hosts!", same: "boolean" }, evaluate };
+export const kind: CheckKind = { name: "cluster", takes: { hosts: "hosts!", same: "boolean", token: "text" }, evaluate };

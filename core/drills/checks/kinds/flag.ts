@@ -1,22 +1,35 @@
+import type { Args } from "../args.ts";
+import type { Eyes } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
-import { bad, type Evaluate, good } from "../verdict.ts";
+import { all, bad, each, type Evaluate, good, type Verdict } from "../verdict.ts";
+
+/** @param subject the start of the reason, such as "etcd on m1 runs" */
+function inspect(host: string, settings: ReadonlyMap<string, string>, subject: string, args: Args, eyes: Eyes): Verdict {
+  const name = args.text("flag");
+  const value = settings.get(name);
+  const found = value === undefined ? `${subject} without --${name}` : `${subject} with --${name}=${value}`;
+  if (args.flag("absent")) return value === undefined || value === "false" ? good(`${subject} without --${name}`) : bad(found);
+  if (value === undefined) return bad(`${found}${args.has("is") ? `; it should be ${args.text("is")}` : ""}`);
+  const meaning = (text: string): string => (/-(dir|file)$/.test(name) ? eyes.resolvePath(host, text) : text);
+  if (args.has("is") && meaning(value) !== meaning(args.text("is"))) return bad(`${found}; it should be ${args.text("is")}`);
+  if (args.has("matches") && !args.pattern("matches").test(value)) return bad(`${found}, which is not what the task asks for`);
+  return good(found);
+}
 
 const evaluate: Evaluate = (args, eyes) => {
-  const [host, name] = [args.text("host"), args.text("flag")];
-  const settings = eyes.settings(host);
-  if (settings === undefined) return Promise.resolve(bad(`etcd is not running on ${host}`));
-  const value = settings.get(name);
-  if (args.flag("absent"))
-    return Promise.resolve(
-      value === undefined || value === "false" ? good(`etcd on ${host} runs without --${name}`) : bad(`etcd on ${host} runs with --${name}=${value}`),
-    );
-  if (value === undefined) return Promise.resolve(bad(`etcd on ${host} runs without --${name}`));
-  const wrong = (args.has("is") && value !== args.text("is")) || (args.has("matches") && !args.pattern("matches").test(value));
-  return Promise.resolve(
-    wrong
-      ? bad(`etcd on ${host} runs with --${name}=${value}${args.has("is") ? `; it should be ${args.text("is")}` : ", which is not what the task asks for"}`)
-      : good(`etcd on ${host} runs with --${name}=${value}`),
-  );
+  const verdicts = args.words("host", eyes.hosts).map((host) => {
+    const settings = eyes.settings(host);
+    if (settings === undefined) return bad(`etcd is not running on ${host}`);
+    const running = inspect(host, settings, `etcd on ${host} runs`, args, eyes);
+    if (!args.flag("persistent")) return running;
+    const next = inspect(host, eyes.nextSettings(host), `after its next start, etcd on ${host} would run`, args, eyes);
+    return all([running, next], `${running.reason}, and will after its next start`);
+  });
+  return Promise.resolve(each(verdicts));
 };
 
-export const kind: CheckKind = { name: "flag", takes: { host: "host!", flag: "text!", is: "text", matches: "pattern", absent: "boolean" }, evaluate };
+export const kind: CheckKind = {
+  name: "flag",
+  takes: { host: "host-or-hosts!", flag: "text!", is: "text", matches: "pattern", absent: "boolean", persistent: "boolean" },
+  evaluate,
+};

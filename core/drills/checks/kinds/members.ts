@@ -1,5 +1,22 @@
+import type { Eyes, MemberRow } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, list, plural } from "../verdict.ts";
+import { all, bad, type Evaluate, list, plural, type Verdict } from "../verdict.ts";
+
+/** A member may have any name, so its host is taken from its peer URL. */
+function checkHosts(rows: readonly MemberRow[], wanted: readonly string[], eyes: Eyes): Verdict | undefined {
+  const hosts = rows.map(({ peerUrls: [url = ""] }) => eyes.hostAt(wanted[0]!, URL.parse(url)?.hostname ?? "") ?? url).sort();
+  return hosts.join() === [...wanted].sort().join() ? undefined : bad(`the members are on ${list(hosts)}; they should be on ${list(wanted)}`);
+}
+
+function checkPeerPort(rows: readonly MemberRow[], port: number): Verdict | undefined {
+  const url = rows.flatMap(({ peerUrls }) => peerUrls).find((one) => URL.parse(one)?.port !== String(port));
+  return url === undefined ? undefined : bad(`the member list has the peer URL ${url}; its port should be ${port}`);
+}
+
+function checkReplaced(rows: readonly MemberRow[], hosts: readonly string[], eyes: Eyes): Verdict | undefined {
+  const kept = hosts.filter((host) => eyes.starts(host).some(({ initial, member }) => initial && rows.some(({ id }) => id === member)));
+  return kept.length === 0 ? undefined : bad(`the original member on ${list(kept)} has not been removed from the cluster`);
+}
 
 const evaluate: Evaluate = async (args, eyes) => {
   const rows = await eyes.members();
@@ -20,6 +37,9 @@ const evaluate: Evaluate = async (args, eyes) => {
       args.has("names") && names.join() !== [...args.words("names")].sort().join()
         ? bad(`members are ${list(names)}; they should be ${list(args.words("names"))}`)
         : undefined,
+      args.has("hosts") ? checkHosts(rows, args.words("hosts", eyes.hosts), eyes) : undefined,
+      args.has("peer-port") ? checkPeerPort(rows, args.number("peer-port")) : undefined,
+      args.has("replaced") ? checkReplaced(rows, args.words("replaced", eyes.hosts), eyes) : undefined,
       args.has("without") && rows.some((row) => args.words("without").some((one) => one === row.name || one === row.id))
         ? bad(`${list(args.words("without"))} is still a member`)
         : undefined,
@@ -30,6 +50,15 @@ const evaluate: Evaluate = async (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "members",
-  takes: { voters: "number", learners: "number", started: "number", names: "words", without: "words" },
+  takes: {
+    voters: "number",
+    learners: "number",
+    started: "number",
+    names: "words",
+    without: "words",
+    hosts: "hosts",
+    "peer-port": "number",
+    replaced: "hosts",
+  },
   evaluate,
 };

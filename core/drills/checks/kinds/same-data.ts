@@ -1,13 +1,24 @@
 import type { CheckKind } from "../kind.ts";
 import { statuses } from "../looks.ts";
-import { bad, type Evaluate, good, list, unreachable } from "../verdict.ts";
+import { bad, type Evaluate, good, list, plural, unreachable } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, eyes) => {
   const hosts = args.words("hosts", eyes.hosts);
   const known = await statuses(hosts, eyes);
   const silent = hosts.filter((host) => !known.some((one) => one.host === host));
   if (silent.length > 0) return unreachable(silent);
-  const revision = Math.min(...known.map((one) => one.revision));
+  if (new Set(known.map(({ cluster }) => cluster)).size > 1) return bad(`${list(hosts)} are not all in the same cluster, so their data cannot be compared`);
+  const learner = known.find((one) => one.learner);
+  if (learner !== undefined) return bad(`${learner.host} is a learner, which does not report a hash; promote it first`);
+  const revision = Math.max(...known.map((one) => one.revision));
+  for (const { host } of known.filter((one) => one.revision < revision)) {
+    // a linearizable read waits until a member that is only a moment behind has caught up
+    await eyes.serves(host);
+    const reached = (await eyes.status(host))?.revision;
+    if (reached === undefined) return unreachable([host]);
+    if (reached < revision)
+      return bad(`${host} is ${plural(revision - reached, "revision")} behind and is not catching up; check that it can reach the leader`);
+  }
   const hashes = await Promise.all(hosts.map((host) => eyes.hash(host, revision)));
   const odd = new Map<number, string[]>();
   hosts.forEach((host, at) => odd.set(hashes[at]!, [...(odd.get(hashes[at]!) ?? []), host]));

@@ -1,21 +1,44 @@
+import type { UnitStatus } from "../../../hosts/shell/world.ts";
+import type { Args } from "../args.ts";
+import type { Eyes } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate } from "../verdict.ts";
+import { all, bad, each, type Evaluate, seconds, type Verdict } from "../verdict.ts";
 
-const evaluate: Evaluate = (args, eyes) => {
-  const [host, name] = [args.text("host"), args.text("unit")];
+/** A timer's interval may be this many times longer or shorter, because it can count from the end of a slow run. */
+const TOLERANCE = 2;
+
+function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, eyes: Eyes): Verdict | undefined {
+  const subject = `${name} on ${host}`;
+  const wanted = `it should fire every ${args.text("every")}`;
+  if (timer === undefined) return bad(`${subject} is not a timer`);
+  const { last, next, triggers } = timer;
+  if (last === null) return bad(`${subject} has not fired yet; ${wanted}`);
+  // the next time may be unknown while the service runs
+  if (next === null) return eyes.unit(host, triggers)?.activity === "activating" ? undefined : bad(`${subject} will not fire again; ${wanted}`);
+  const ratio = (next - last) / args.ms("every");
+  return ratio > TOLERANCE || ratio < 1 / TOLERANCE ? bad(`${subject} fires next ${seconds(next - last)} after the last time; ${wanted}`) : undefined;
+}
+
+function inspect(host: string, args: Args, eyes: Eyes): Verdict {
+  const name = args.text("unit");
   const unit = eyes.unit(host, name);
-  if (unit === undefined) return Promise.resolve(bad(`${host} has no unit ${name}`));
-  return Promise.resolve(
-    all(
-      [
-        args.has("is") && unit.activity !== args.text("is") ? bad(`${name} on ${host} is ${unit.activity}; it should be ${args.text("is")}`) : undefined,
-        args.has("enabled") && unit.enabled !== args.flag("enabled")
-          ? bad(`${name} on ${host} is ${unit.enabled ? "enabled, so it starts" : "disabled, so it does not start"} at boot`)
-          : undefined,
-      ],
-      `${name} on ${host} is ${unit.activity}${args.has("enabled") ? ` and ${unit.enabled ? "enabled" : "disabled"}` : ""}`,
-    ),
+  if (unit === undefined) return bad(`${host} has no unit ${name}`);
+  return all(
+    [
+      args.has("is") && unit.activity !== args.text("is") ? bad(`${name} on ${host} is ${unit.activity}; it should be ${args.text("is")}`) : undefined,
+      args.has("enabled") && unit.enabled !== args.flag("enabled")
+        ? bad(`${name} on ${host} is ${unit.enabled ? "enabled, so it starts" : "disabled, so it does not start"} at boot`)
+        : undefined,
+      args.has("every") ? checkInterval(unit, host, args, eyes) : undefined,
+    ],
+    `${name} on ${host} is ${unit.activity}${args.has("enabled") ? ` and ${unit.enabled ? "enabled" : "disabled"}` : ""}`,
   );
-};
+}
 
-export const kind: CheckKind = { name: "service", takes: { host: "host!", unit: "text!", is: "text", enabled: "boolean" }, evaluate };
+const evaluate: Evaluate = (args, eyes) => Promise.resolve(each(args.words("host", eyes.hosts).map((host) => inspect(host, args, eyes))));
+
+export const kind: CheckKind = {
+  name: "service",
+  takes: { host: "host-or-hosts!", unit: "text!", is: "text", enabled: "boolean", every: "duration" },
+  evaluate,
+};

@@ -7,6 +7,7 @@ const evaluate: Evaluate = async (args, eyes) => {
   if (eyes.file(host, file) === undefined) return bad(`${host} has no ${file}`);
   const status = await eyes.snapshot(host, file);
   const said = `${file}: revision ${status.revision}, ${status.totalKey} keys, hash ${status.hash.toString(16)}`;
+  const original = args.has("copy-of") ? await eyes.snapshot(args.text("copy-of"), file) : status;
   return all(
     [
       args.has("revision-at-least") && status.revision < revisionOf(args, "revision-at-least", eyes)
@@ -15,6 +16,16 @@ const evaluate: Evaluate = async (args, eyes) => {
       args.has("keys-at-least") && status.totalKey < args.number("keys-at-least")
         ? bad(`${said}; it should have ${args.number("keys-at-least")} keys or more`)
         : undefined,
+      original.hash !== status.hash || original.revision !== status.revision
+        ? bad(
+            `${file} on ${host} has revision ${status.revision}, and is not a copy of the one on ${args.text("copy-of")}, which has revision ${original.revision}`,
+          )
+        : undefined,
+      args.has("storage") && !args.pattern("storage").test(status.version)
+        ? bad(
+            `${file} has the storage version ${status.version === "" ? "of etcd before 3.6" : status.version}, so it was not taken from the version that the task asks for`,
+          )
+        : undefined,
     ],
     said,
   );
@@ -22,7 +33,7 @@ const evaluate: Evaluate = async (args, eyes) => {
 
 export const kind: CheckKind = {
   name: "snapshot",
-  takes: { host: "host!", file: "text!", "revision-at-least": "revision", "keys-at-least": "number" },
+  takes: { host: "host!", file: "text!", "revision-at-least": "revision", "keys-at-least": "number", "copy-of": "host", storage: "pattern" },
   slow: true,
   evaluate,
 };

@@ -1,0 +1,214 @@
+/** The check kinds that ask etcd and its hosts, against states that look right at first sight. */
+import { posix } from "node:path";
+import { describe, expect, it } from "vitest";
+import { computeMemberId } from "../../etcd/membership/ids.ts";
+import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import type { UnitStatus } from "../../hosts/shell/world.ts";
+import { readChecks } from "../format/read-checks.ts";
+import { Ledger } from "../run/ledger.ts";
+import type { MemberStart } from "../run/member-history.ts";
+import { type CheckSpec, evaluate } from "./evaluate.ts";
+import type { Eyes, MemberRow, MemberStatus } from "./eyes.ts";
+
+const HOSTS = ["m1", "m2"];
+
+function read(yaml: string, problems: string[] = []): CheckSpec {
+  const has = { writes: 1, kubernetes: false, kubernetesApi: false, chaos: false };
+  return readChecks(`- id: a\n  name: a\n  ${yaml}\n`, HOSTS, has, (_line, message) => problems.push(message))![0]!;
+}
+
+/** @returns the reason, after "passed: " or "failed: " */
+async function outcome(check: string | CheckSpec, seen: Partial<Eyes>): Promise<string> {
+  const problems: string[] = [];
+  const spec = typeof check === "string" ? read(check, problems) : check;
+  expect(problems).toEqual([]);
+  const eyes = { hosts: HOSTS, now: () => 1000, resolvePath: (_host: string, path: string) => posix.resolve("/", path), ...seen } as Eyes;
+  const { passed, reason } = await evaluate(spec, eyes);
+  return `${passed ? "passed" : "failed"}: ${reason}`;
+}
+
+const flags = (values: Record<string, string>) => (): Map<string, string> => new Map(Object.entries(values));
+const start = (change: Partial<MemberStart>): MemberStart => ({ pid: 1, initial: false, member: "a", data: "old", apiservers: [], ...change });
+
+describe("keys with same-as", () => {
+  const kv = (key: string, value: string, modRevision = 2): KeyValue => ({
+    key: Buffer.from(key),
+    value: Buffer.from(value),
+    createRevision: 2,
+    modRevision,
+    version: 1,
+    lease: 0n,
+  });
+  const original = ["1", "2", "3", "4", "5", "6"].map((name) => kv(`/a/${name}`, name));
+  const ledger = new Ledger();
+  ledger.marks.set("start", { name: "start", at: 0, revision: 9, recorded: { prefix: "/a/", kvs: original } });
+  const now = (kvs: KeyValue[]): Partial<Eyes> => ({ ledger, range: () => Promise.resolve({ kvs, revision: 20 }) });
+  const CHECK = 'keys: {prefix: /a/, same-as: "@start"}';
+
+  it("compares every value, not a sample", async () => {
+    const garbage = original.map((one, at) => (at === 5 ? one : kv(one.key.toString(), "garbage")));
+    expect(await outcome(CHECK, now(garbage))).toBe("failed: not the original value (5 of 6 keys): /a/1, /a/2, /a/3 and 2 more");
+    expect(await outcome(CHECK, now(original.slice(1)))).toBe("failed: missing (1 of 6 keys): /a/1");
+    expect(await outcome(CHECK, now(original.with(0, { ...original[0]!, lease: 7n })))).toBe("failed: not the original lease (1 of 6 keys): /a/1");
+  });
+  it("accepts a value that was written again, unless it must be unmodified", async () => {
+    const again = now(original.with(0, kv("/a/1", "1", 15)));
+    expect(await outcome(CHECK, again)).toBe("passed: all 6 original keys under /a/ have their original values");
+    expect(await outcome(CHECK.replace("}", ", unmodified: true}"), again)).toMatch(/^failed: written again.*: \/a\/1$/);
+  });
+  it("fails when the mark did not record the prefix", async () => {
+    expect(await outcome(CHECK.replace("/a/", "/b/"), now([]))).toMatch(/^failed: .*drill mark start \/b\/$/);
+  });
+});
+
+describe("same-data", () => {
+  /** m2 is at revision 24 until a linearizable read succeeds there */
+  const lagging = (catchesUp: boolean): Partial<Eyes> => {
+    let revision = 24;
+    return {
+      status: (host) => Promise.resolve({ revision: host === "m1" ? 100 : revision } as MemberStatus),
+      serves: () => {
+        if (catchesUp) revision = 101;
+        return Promise.resolve(catchesUp);
+      },
+      hash: (_host, at) => Promise.resolve(at),
+    };
+  };
+  it("fails for a member that stays behind, although the older revisions agree", async () => {
+    expect(await outcome("same-data: {hosts: all}", lagging(false))).toMatch(/^failed: m2 is 76 revisions behind/);
+  });
+  it("waits for a member that is only a moment behind", async () => {
+    expect(await outcome("same-data: {hosts: all}", lagging(true))).toBe("passed: the same data on m1 and m2 at revision 100");
+  });
+});
+
+describe("a learner", () => {
+  const seen = {
+    serves: (host: string) => Promise.resolve(host === "m1"),
+    status: (host: string) => Promise.resolve({ learner: host === "m2" } as MemberStatus),
+  };
+  it.each(["healthy", "same-data"])("is named as the cause by %s", async (kind) => {
+    expect(await outcome(`${kind}: {hosts: all}`, seen)).toMatch(/^failed: .*m2.* a learner/);
+  });
+});
+
+describe("members and cluster", () => {
+  const row = (id: string, url: string): MemberRow => ({ id, name: `etcd-${id}`, learner: false, peerUrls: [url] });
+  const cluster = (...rows: MemberRow[]): Partial<Eyes> => ({
+    members: () => Promise.resolve(rows),
+    hostAt: (_from, name) => (HOSTS.includes(name) ? name : undefined),
+    starts: () => [start({ initial: true, member: "b" })],
+    status: () => Promise.resolve({ cluster: "c" } as MemberStatus),
+  });
+  const first = row("a", "http://m1:2380");
+
+  it("find hosts by peer URL, whatever the members are called", async () => {
+    const check = "members: {hosts: all, peer-port: 2380}";
+    expect(await outcome(check, cluster(first, row("b", "http://m2:2380")))).toMatch(/^passed/);
+    expect(await outcome(check, cluster(first, row("b", "http://m2:2830")))).toMatch(/^failed: .*http:\/\/m2:2830; its port should be 2380/);
+    expect(await outcome(check, cluster(first, row("b", "http://m9:2380")))).toBe(
+      "failed: the members are on http://m9:2380 and m1; they should be on m1 and m2",
+    );
+  });
+  it("tell a replaced member by its ID", async () => {
+    expect(await outcome("members: {replaced: [m2]}", cluster(first, row("b", "http://m2:2380")))).toMatch(/^failed: the original member on m2/);
+    expect(await outcome("members: {replaced: [m2]}", cluster(first, row("c", "http://m2:2380")))).toMatch(/^passed/);
+  });
+  it("tell the token that the cluster was created with", async () => {
+    const created = cluster(row(BigInt.asUintN(64, computeMemberId(first.peerUrls, "one")).toString(16), first.peerUrls[0]!));
+    expect(await outcome("cluster: {hosts: all, token: one}", created)).toBe("passed: the cluster was created with the token one");
+    expect(await outcome("cluster: {hosts: all, token: two}", created)).toMatch(/^failed: the cluster was not created with the token two/);
+  });
+});
+
+describe("flag", () => {
+  it("compares paths however they are spelled", async () => {
+    expect(await outcome("flag: {host: m1, flag: data-dir, is: /data}", { settings: flags({ "data-dir": "/data/" }) })).toMatch(/^passed/);
+    expect(await outcome("flag: {host: m1, flag: data-dir, is: /data}", { settings: flags({ "data-dir": "/data2" }) })).toMatch(/^failed/);
+  });
+  it("asks every host, and the next start", async () => {
+    const settings = (host: string) => flags({ name: host })();
+    expect(await outcome("flag: {host: all, flag: name, is: m1}", { settings })).toBe("failed: etcd on m2 runs with --name=m2; it should be m1");
+    expect(
+      await outcome("flag: {host: m1, flag: force-new-cluster, absent: true, persistent: true}", {
+        settings,
+        nextSettings: flags({ "force-new-cluster": "true" }),
+      }),
+    ).toBe("failed: after its next start, etcd on m1 would run with --force-new-cluster=true");
+  });
+  it("refuses an unknown host", () => {
+    const problems: string[] = [];
+    read("flag: {host: [m1, m7], flag: name}", problems);
+    expect(problems).toEqual(["check a: flag: host is all or a list of m1, m2"]);
+  });
+});
+
+describe("uninterrupted and restored", () => {
+  const history = (...starts: MemberStart[]): Partial<Eyes> => ({
+    settings: flags({}),
+    starts: () => [start({ initial: true, apiservers: ["m1"] }), ...starts],
+  });
+  const RESTORED = "restored: {hosts: [m1], apiserver-stopped: true}";
+
+  it("see a restart, and a stop", async () => {
+    expect(await outcome("uninterrupted: {hosts: [m1]}", history())).toMatch(/^passed/);
+    expect(await outcome("uninterrupted: {hosts: [m1]}", history(start({})))).toMatch(/^failed: etcd on m1 was stopped or restarted/);
+    expect(await outcome("uninterrupted: {hosts: [m1]}", { ...history(), settings: () => undefined })).toMatch(/^failed/);
+  });
+  it("do not take a restart for a restore", async () => {
+    expect(await outcome(RESTORED, history(start({})))).toMatch(/^failed: etcd on m1 still runs on its original data/);
+  });
+  it("judge the first start on the restored data", async () => {
+    const [careful, careless] = [start({ data: "new" }), start({ data: "new", apiservers: ["m1"] })];
+    expect(await outcome(RESTORED, history(careful, careless))).toMatch(/^passed/);
+    expect(await outcome(RESTORED, history(careless, careful))).toMatch(/^failed: the API server on m1 was running/);
+    expect(await outcome(RESTORED, history(careless, start({ data: "newer" })))).toMatch(/^passed/);
+  });
+});
+
+describe("tls", () => {
+  const listening = (urls: string, status: number): Partial<Eyes> => ({
+    settings: flags({ "listen-client-urls": urls }),
+    run: () => Promise.resolve({ status, out: "", err: "" }),
+  });
+  it.each([
+    ["https://m1:2379", 56, "passed: etcd on m1 rejects clients without a certificate"],
+    ["https://m1:2379", 0, "failed: etcd on m1 accepts clients without a certificate at https://m1:2379"],
+    ["https://m1:2379", 7, "failed: etcd on m1 does not respond at https://m1:2379"],
+    ["https://m1:2379,http://localhost:2378", 56, "failed: etcd on m1 listens for clients without TLS at http://localhost:2378"],
+  ])("with %s, where curl exits with %i", async (urls, status, expected) => {
+    expect(await outcome("tls: {hosts: [m1], mutual: true}", listening(urls, status))).toBe(expected);
+  });
+  it("does not pass because etcd is down, or because the peer URLs are left at their default", async () => {
+    expect(await outcome("tls: {hosts: [m1], mutual: true}", { settings: () => undefined })).toMatch(/^failed: etcd on m1 does not respond/);
+    expect(await outcome("tls: {hosts: [m1], peers: true}", listening("https://m1:2379", 56))).toMatch(/^failed: .*peers without TLS/);
+  });
+});
+
+describe("snapshots and their schedule", () => {
+  const snapshot = (host: string) => Promise.resolve({ hash: 1, revision: host === "m1" ? 5 : 6, totalKey: 3, totalSize: 4, version: "3.6.0" });
+
+  it("tell a copy from another snapshot, and the storage version", async () => {
+    const seen = { snapshot, file: () => Buffer.alloc(0) };
+    expect(await outcome("snapshot: {host: m2, file: /a.db, copy-of: m1}", seen)).toMatch(/^failed: .*not a copy of the one on m1/);
+    expect(await outcome("snapshot: {host: m1, file: /a.db, storage: '^$'}", seen)).toMatch(/^failed: .*storage version 3.6.0/);
+    expect(await outcome("snapshot: {host: m1, file: /a.db, storage: '^3.6', copy-of: m1}", seen)).toMatch(/^passed/);
+  });
+  it("count as rotated only when an old one has gone", async () => {
+    const check = read("backups: {host: m1, folder: /b, rotated: true}");
+    const holding = (...times: number[]) => outcome(check, { snapshot, folder: () => times.map((changedAt, at) => ({ name: `${at}.db`, changedAt })) });
+    expect(await holding(100)).toMatch(/^failed: .*no old one has been deleted yet/);
+    expect(await holding(100, 200)).toMatch(/^failed/);
+    expect(await holding(200, 300)).toMatch(/^passed/);
+  });
+  it.each([
+    [1000, 11_500, /^passed/],
+    [null, 11_000, /^failed: .*has not fired yet/],
+    [1000, null, /^failed: .*will not fire again/],
+    [1000, 61_000, /^failed: .*60.0 s after the last time; it should fire every 10s/],
+    [1000, 2000, /^failed/],
+  ])("a timer that fired at %s and is due at %s", async (last, next, expected) => {
+    const unit = (_host: string, name: string) => ({ name, activity: "active", timer: { triggers: "a.service", last, next } }) as UnitStatus;
+    expect(await outcome("service: {host: m1, unit: a.timer, every: 10s}", { unit })).toMatch(expected);
+  });
+});

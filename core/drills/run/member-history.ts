@@ -1,0 +1,69 @@
+/** Records each start of an etcd member during a drill, for checks of what must hold throughout or at the moment of a restore. */
+import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import { statAt } from "../../ground/platform/node/in-the-way.ts";
+import { apiserverProcesses, type Host } from "./kubernetes-clients.ts";
+
+/** Shorter than the time that etcd needs to start. */
+const INTERVAL_MS = 50;
+
+export interface MemberStart {
+  readonly pid: number;
+  /** it was already running at the hand-over */
+  readonly initial: boolean;
+  /** the member ID in hex; "" until the member has reported it */
+  readonly member: string;
+  /** identifies its files whatever their path: a restore creates others, a restart keeps them; undefined until they exist */
+  readonly data: string | undefined;
+  /** the hosts on which an API server was running when it started */
+  readonly apiservers: readonly string[];
+}
+
+export class MemberHistory {
+  private readonly byHost = new Map<string, MemberStart[]>();
+  private timer: Timer | undefined;
+
+  constructor(
+    private readonly hosts: readonly Host[],
+    private readonly clock: Clock,
+  ) {}
+
+  /** Call it at the hand-over. */
+  start(): void {
+    this.record(true);
+    this.schedule();
+  }
+
+  stop(): void {
+    this.timer?.cancel();
+  }
+
+  starts(host: string): readonly MemberStart[] {
+    this.record(false);
+    return this.byHost.get(host) ?? [];
+  }
+
+  private schedule(): void {
+    this.timer = this.clock.after(INTERVAL_MS, () => {
+      this.record(false);
+      this.schedule();
+    });
+  }
+
+  private record(initial: boolean): void {
+    for (const host of this.hosts) {
+      const { pid, id } = host.member;
+      if (pid === undefined) continue;
+      const starts = this.byHost.get(host.name) ?? [];
+      const known = starts.at(-1)?.pid === pid ? starts.pop() : undefined;
+      const start = known ?? { pid, initial, apiservers: this.hosts.filter((one) => apiserverProcesses(one).length > 0).map(({ name }) => name) };
+      this.byHost.set(host.name, [...starts, { ...start, member: id, data: known?.data ?? dataOf(host) }]);
+    }
+  }
+}
+
+function dataOf({ member: { settings }, files }: Host): string | undefined {
+  const directory = settings?.get("data-dir") ?? `${settings?.get("name") ?? "default"}.etcd`;
+  const info = statAt(files, `${directory}/member`);
+  // the inode of a deleted directory may be used again
+  return info === undefined ? undefined : `${info.ino} ${info.birthtimeMs}`;
+}
