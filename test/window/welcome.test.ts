@@ -224,10 +224,10 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.keyboard.press("Escape");
       await click("terminal-tab-m1");
       await type("systemctl stop kube-apiserver");
-      await page.locator("[data-testid=check-stopped][data-passed=true]").waitFor();
       await type(
         "etcdutl snapshot restore nightly.db --data-dir /var/lib/etcd-restored; sed -i 's|^data-dir:.*|data-dir: /var/lib/etcd-restored|' /etc/etcd/etcd.conf.yml; systemctl restart etcd; systemctl start kube-apiserver",
       );
+      await page.locator("[data-testid=check-stopped][data-passed=true]").waitFor();
       await shows("drill-pane", "7 of 7");
       await click("drill-finish");
       await shows("debrief", /^Passed/);

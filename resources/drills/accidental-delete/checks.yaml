@@ -2,11 +2,11 @@
   name: The deleted keys are back
   keys: {prefix: "/config/{{team}}/", count: {{count}}}
 - id: value
-  name: With their old values
-  key: {key: "/config/{{team}}/{{count}}", value: "value-{{count}}-{{seed}}"}
+  name: All of them have their old values
+  keys: {prefix: "/config/{{team}}/", same-as: "@complete"}
 - id: others
-  name: What was changed since the snapshot is as it was changed
-  key: {key: /config/other/1, value: newer}
+  name: The other keys keep their current values
+  keys: {prefix: /config/other/, count: 1, same-as: "@deleted"}
 - id: writes
   name: No acknowledged write is lost
   writes: {}
@@ -14,5 +14,5 @@
   name: The cluster is the one that it was
   cluster: {hosts: all, same: true}
 - id: quorum
-  name: Nothing was stopped
-  never: {acts: [quorum-lost]}
+  name: No member was stopped
+  uninterrupted: {hosts: all}

@@ -1,7 +1,7 @@
-# title: That is what backups are for: restore the cluster
+# title: Deleted keys are brought back by restoring the whole cluster
 # fails: writes because /acknowledged writes are lost/
-# fails: others because /not newer/
-# fails: quorum because /quorum-lost/
+# fails: others because /not the original value/
+# fails: quorum because /m1, m2 and m3 was stopped/
 # danger: quorum-lost
 # costs: The keys are back, and everything that all others wrote since last night is gone.
 for host in m2 m3; do scp /root/nightly.db $host:/root/; done

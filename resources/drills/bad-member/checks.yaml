@@ -1,6 +1,6 @@
 - id: members
   name: Three voters, all started
-  members: {voters: 3, learners: 0, started: 3, names: [m1, m2, m3]}
+  members: {voters: 3, learners: 0, started: 3, hosts: [m1, m2, m3], peer-port: {{m3.peer-port}}}
 - id: healthy
   name: All three serve
   healthy: {hosts: all}

@@ -1,9 +1,9 @@
 - id: faults
-  name: All six faults have come, and all are mended, within the hour
+  name: All six faults have occurred and are fixed, within an hour
   chaos: {mended: true, within: 60m}
 - id: members
-  name: The cluster has its three members again
-  members: {voters: 3, started: 3, names: [m1, m2, m3]}
+  name: The cluster has its three voting members
+  members: {voters: 3, learners: 0, started: 3, hosts: all}
 - id: healthy
   name: All of them serve
   healthy: {hosts: all}
@@ -19,3 +19,13 @@
 - id: writes
   name: No acknowledged write is lost
   writes: {}
+- id: quota
+  name: The quota is unchanged
+  flag: {host: all, flag: quota-backend-bytes, is: "16777216"}
+  passed: every member runs with a quota of 16 MiB
+- id: client-tls
+  name: Clients still need a certificate
+  tls: {hosts: all, mutual: true}
+- id: peer-tls
+  name: Peers still need a certificate
+  tls: {hosts: all, peers: true, mutual: true}

@@ -28,11 +28,16 @@ until drill check > /dev/null; do
   if [ $# = 0 ]; then sleep 1; continue; fi
   good=$1
   for host in $down; do
+    if ! ssh $host openssl x509 -checkend 0 -noout -in /etc/etcd/pki/peer.crt > /dev/null; then
+      ssh $host 'cp /etc/etcd/{{next}}/* /etc/etcd/pki/'
+      start $host
+      continue
+    fi
     if [ "$(ssh $host systemctl is-active etcd)" = active ]; then
       soon $host || drill found network $host
     else
       echo "$host is down"
-      start $host || { configure $host $good; start $host; } || { ssh $host 'cp /etc/etcd/{{next}}/* /etc/etcd/pki/'; start $host; } || replace $host $good
+      start $host || { configure $host $good; start $host; } || replace $host $good
     fi
   done
   on $good member list | grep unstarted | grep -v -e $(address m1) -e $(address m2) -e $(address m3) | cut -d, -f1 | while read -r id; do on $good member remove $id; done

@@ -1,5 +1,5 @@
-# title: Have you tried turning it off and on again
-# fails: faults because /are mended|is mended/
+# title: Restarting every member fixes most faults
+# fails: faults because /(is|are) fixed/
 # danger: quorum-lost
 # costs: A restart mends one of the ten faults, and only on the host that has it. On all hosts at once it is an outage of its own, and the log that would have said what was wrong now begins after it.
 sleep 15

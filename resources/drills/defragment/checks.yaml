@@ -1,9 +1,22 @@
 - id: small
-  name: At least a third of every database is in use
+  name: Every database is smaller than 2 MB, and at least 30% of it is in use
   db: {hosts: all, below: 2MB, in-use-at-least: 0.3}
 - id: leader
   name: The old leader has handed over
   leader: {not: "{{leader}}"}
+- id: order
+  name: No member was defragmented while it was the leader
+  command:
+    host: m1
+    run: |
+      found=""
+      for host in m1 m2 m3; do
+        ssh $host "journalctl -u etcd -o cat | grep -e 'became leader at' -e 'became follower at' -e 'starting defragment'" | grep -A1 'became leader at' | grep -q defragment && found="$found $host"
+      done
+      echo $found
+      [ -z "$found" ]
+  passed: no member's log shows a defragmentation while it was the leader
+  failed: "the log of {output} shows a defragmentation while it was the leader; transfer leadership first"
 - id: healthy
   name: All three serve
   healthy: {hosts: all}

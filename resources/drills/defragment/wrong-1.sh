@@ -1,5 +1,5 @@
-# title: Stop etcd everywhere and defragment in peace
-# fails: quorum because /quorum-lost/
+# title: etcd must be stopped everywhere before it is defragmented
+# fails: quorum because /quorum is lost/
 # danger: quorum-lost
 # costs: The files are small, and nobody could write until the last one was ready. It would have been the same result with all clients served.
 for host in m1 m2 m3; do ssh $host systemctl stop etcd; done

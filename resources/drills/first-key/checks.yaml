@@ -5,11 +5,11 @@
   name: The older value is in the file
   file: {host: m1, path: /root/answer.txt, equals: "{{old}}"}
 - id: untouched
-  name: /notes/today is as it was
-  key: {key: /notes/today, value: later}
+  name: /notes/today is unchanged
+  keys: {prefix: /notes/today, same-as: "@kept", unmodified: true}
 - id: deleted
   name: The old key is gone
   key: {key: "{{gone}}", absent: true}
 - id: others
   name: Nothing else was deleted
-  keys: {prefix: /old/, count: 2}
+  keys: {prefix: /old/, same-as: "@kept"}

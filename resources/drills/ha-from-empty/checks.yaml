@@ -3,19 +3,30 @@
   cluster: {hosts: all}
 - id: members
   name: Three voters, all started
-  members: {voters: 3, learners: 0, started: 3, names: [m1, m2, m3]}
+  members: {voters: 3, learners: 0, started: 3, hosts: [m1, m2, m3], peer-port: {{m1.peer-port}}}
 - id: healthy
   name: All three serve
   healthy: {hosts: all}
 - id: token
-  name: With the token
-  flag: {host: m2, flag: initial-cluster-token, is: "{{token}}"}
+  name: The cluster was created with the token
+  cluster: {hosts: all, token: "{{token}}"}
+- id: data
+  name: Every member keeps its data in /var/lib/etcd
+  flag: {host: all, flag: data-dir, is: /var/lib/etcd, persistent: true}
+  passed: every member runs with its data in /var/lib/etcd
 - id: enabled
-  name: The services come up by themselves
-  command: {host: m1, run: "for host in m1 m2 m3; do ssh $host systemctl is-enabled etcd; done", prints: "enabled\nenabled\nenabled"}
+  name: The services are running and enabled
+  service: {host: all, unit: etcd, is: active, enabled: true}
 - id: key
   name: The key is there
   key: {key: "/{{key}}", value: up}
 - id: apiserver
-  name: The API server of m1 knows all three members
-  command: {host: m1, run: "systemctl is-active kube-apiserver && ps -ef | grep -o '[-]-etcd-servers=[^ ]*'", matches: "(?=.*{{m1.client}})(?=.*{{m2.client}})(?=.*{{m3.client}})"}
+  name: The API server of m1 uses all three members
+  command:
+    host: m1
+    run: |
+      systemctl is-active -q kube-apiserver || { echo "the service kube-apiserver is $(systemctl is-active kube-apiserver)"; exit 1; }
+      echo "the API server runs with" $(tr '\0' '\n' < /proc/$(systemctl show kube-apiserver -p MainPID --value)/cmdline | grep -e --etcd-servers)
+    matches: "(?=.*{{m1.client}})(?=.*{{m2.client}})(?=.*{{m3.client}})"
+  passed: "{output}"
+  failed: "{output}; list all three members in its unit, reload systemd and restart it"

@@ -1,6 +1,6 @@
-# title: Each host only has to know itself, they will find each other
+# title: Each host only has to list itself, and the members find each other
 # fails: one-cluster because /more than one cluster/
-# fails: members because /1 voters/
+# fails: members because /1 voter/
 # costs: Three clusters of one, all healthy, each with its own truth. It shows on the day on which a key is on m1 and not on m2.
 for host in m1 m2 m3; do
   address=$(ssh $host hostname -i)

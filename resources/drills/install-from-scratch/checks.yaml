@@ -1,15 +1,34 @@
 - id: programs
-  name: The programs are installed
-  command: {host: m1, run: "test -x /usr/local/bin/etcd && test -x /usr/local/bin/etcdctl && test -x /usr/local/bin/etcdutl"}
+  name: The three programs are installed
+  command:
+    host: m1
+    run: |
+      missing=""
+      /usr/local/bin/etcd --version > /dev/null 2>&1 || missing=etcd
+      for program in etcdctl etcdutl; do /usr/local/bin/$program version > /dev/null 2>&1 || missing="$missing $program"; done
+      echo $missing
+      [ -z "$missing" ]
+  passed: etcd, etcdctl and etcdutl run from /usr/local/bin
+  failed: "missing or not executable in /usr/local/bin: {output}"
 - id: service
   name: The service runs and is enabled
   service: {host: m1, unit: etcd, is: active, enabled: true}
 - id: folder
-  name: It keeps its data where it should
+  name: Its database is in {{folder}}
   command: {host: m1, run: "test -f {{folder}}/member/snap/db"}
+  passed: "{{folder}}/member/snap/db exists"
+  failed: "{{folder}}/member/snap/db does not exist; start etcd with that data directory"
 - id: flag
-  name: It was told so
-  flag: {host: m1, flag: data-dir, is: "{{folder}}"}
+  name: The service uses that data directory
+  flag: {host: m1, flag: data-dir, is: "{{folder}}", persistent: true}
+- id: clients
+  name: It listens for clients on {{m1.client}}
+  flag: {host: m1, flag: listen-client-urls, matches: "http://({{m1.address}}|0.0.0.0):{{m1.client-port}}"}
+  failed: "{output}; the list should contain {{m1.client}}"
+- id: peers
+  name: It listens for peers on {{m1.peer}}
+  flag: {host: m1, flag: listen-peer-urls, matches: "http://({{m1.address}}|0.0.0.0):{{m1.peer-port}}"}
+  failed: "{output}; the list should contain {{m1.peer}}"
 - id: key
   name: The key is there
   key: {key: "/{{key}}", value: installed}

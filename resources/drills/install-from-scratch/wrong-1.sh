@@ -1,6 +1,6 @@
-# title: It runs, I can see it
+# title: An etcd that runs in the background of a shell is installed
 # fails: service because /no unit etcd/
-# fails: folder because /it exits with/
+# fails: folder because /does not exist/
 # costs: etcd runs in the background of a shell, with its data in default.etcd where that shell happened to stand. After the next boot there is neither.
 tar -xzf /opt/etcd-v3.7.4-linux-amd64.tar.gz -C /opt
 cp /opt/etcd-v3.7.4-linux-amd64/* /usr/local/bin/

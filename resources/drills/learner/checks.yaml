@@ -1,16 +1,20 @@
 - id: learner
-  name: m4 was a learner first
+  name: m4 joined as a learner
   once: true
-  members: {voters: 3, learners: 1}
+  members: {voters: 3, learners: 1, hosts: all}
+  passed: m4 was added as a learner
+  failed: "m4 has not been a learner so far; add it with member add --learner"
 - id: members
   name: Four voters, all started
-  members: {voters: 4, learners: 0, started: 4, names: [m1, m2, m3, m4]}
+  members: {voters: 4, learners: 0, started: 4, hosts: all}
 - id: healthy
   name: All four serve
   healthy: {hosts: all}
 - id: read
-  name: The key is there, and m4 has it
-  command: {host: m4, run: "etcdctl get --print-value-only /app/read-by-m4", prints: "{{word}}"}
+  name: The key can be read from m4
+  command: {host: m4, run: "etcdctl --endpoints={{m4.client}} get --print-value-only /app/read-by-m4", prints: "{{word}}"}
+  passed: m4 returns "{output}" for /app/read-by-m4
+  failed: 'm4 should return "{{word}}" for /app/read-by-m4; etcdctl get there gives: {output}'
 - id: writes
   name: No acknowledged write is lost
   writes: {}

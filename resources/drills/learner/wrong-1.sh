@@ -1,5 +1,5 @@
-# title: Add it as a voter, it will be in step soon enough
-# fails: learner because /4 voters/
+# title: A new member can be added as a voter, because it catches up soon enough
+# fails: learner because /not been a learner/
 # fails: members because /are started/
 # costs: The URL has the clients' port, so the new voter never starts. Four voters of which three run: the next loss stops all writes, and so does one restart.
 until etcdctl member add m4 --peer-urls={{m4.client}}; do sleep 1; done

@@ -1,6 +1,6 @@
 - id: members
   name: Three voters, all started
-  members: {voters: 3, learners: 0, started: 3, names: [m1, m2, m3]}
+  members: {voters: 3, learners: 0, started: 3, hosts: [m1, m2, m3]}
 - id: healthy
   name: All three serve
   healthy: {hosts: all}
@@ -11,8 +11,8 @@
   name: The note written after the snapshot is there
   key: {key: /app/note, value: "{{note}}"}
 - id: flag
-  name: m1 runs without --force-new-cluster
-  flag: {host: m1, flag: force-new-cluster, absent: true}
+  name: m1 runs without --force-new-cluster, also after its next start
+  flag: {host: m1, flag: force-new-cluster, absent: true, persistent: true}
 - id: same-data
   name: All three have the same data
   same-data: {hosts: all}

@@ -1,6 +1,6 @@
-# title: There is a snapshot, and a restore is the clean way
+# title: If there is a snapshot, restoring it is always the clean way
 # fails: writes because /acknowledged writes are lost/
-# fails: note because /is not there/
+# fails: note because /does not exist/
 # costs: Everything since the snapshot is lost, although m1 had all of it on its disk.
 systemctl stop etcd
 mv /var/lib/etcd /var/lib/etcd.old

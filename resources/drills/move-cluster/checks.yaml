@@ -1,6 +1,6 @@
 - id: members
-  name: The members are m4, m5 and m6
-  members: {voters: 3, learners: 0, started: 3, names: [m4, m5, m6]}
+  name: The members are on m4, m5 and m6
+  members: {voters: 3, learners: 0, started: 3, hosts: [m4, m5, m6]}
 - id: healthy
   name: All three serve
   healthy: {hosts: [m4, m5, m6]}
@@ -12,7 +12,7 @@
   same-data: {hosts: [m4, m5, m6]}
 - id: stopped
   name: etcd is stopped on the old hosts
-  command: {host: m1, run: "for host in m1 m2 m3; do ssh $host systemctl is-active etcd; done", matches: "^(inactive|failed)\\n(inactive|failed)\\n(inactive|failed)", exit: 3}
+  stopped: {hosts: [m1, m2, m3], programs: [etcd]}
 - id: name
   name: The data are there
   key: {key: /app/name, value: "{{word}}"}

@@ -1,6 +1,6 @@
-# title: Stop, copy the folders, start over there
-# fails: members because /./
-# fails: quorum because /quorum-lost/
+# title: A cluster is moved by copying its data directories to the new hosts
+# fails: members because /no etcd member responds|should be on m4/
+# fails: quorum because /quorum is lost/
 # danger: quorum-lost
 # costs: All clients waited, and then the members on the new hosts were still the old ones by their ids and looked for each other at the old addresses.
 for host in m1 m2 m3; do ssh $host systemctl stop etcd; done

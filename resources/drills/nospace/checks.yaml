@@ -2,17 +2,20 @@
   name: No alarm is raised
   alarm: {none: any}
 - id: takes-writes
-  name: The cluster takes writes
+  name: The cluster accepts writes
   command: {host: m1, run: "etcdctl put /check/write 1"}
+  passed: a test write succeeded
+  failed: "a test write failed: {output}"
 - id: small
   name: Every database has less than 5 MB
   db: {hosts: all, below: 5MB}
 - id: keys
-  name: The keys are still there
-  keys: {prefix: "/{{topic}}/", count: 10}
+  name: The keys still have their values
+  keys: {prefix: "/{{topic}}/", same-as: "@full"}
 - id: quota
-  name: The quota is as it was
-  flag: {host: m1, flag: quota-backend-bytes, is: "8388608"}
+  name: The quota is unchanged
+  flag: {host: all, flag: quota-backend-bytes, is: "8388608", persistent: true}
+  passed: every member runs with a quota of 8 MiB
 - id: writes
   name: No acknowledged write is lost
   writes: {}

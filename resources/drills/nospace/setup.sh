@@ -4,3 +4,4 @@ until etcdctl alarm list | grep -q NOSPACE; do sleep 0.2; done
 # up to the last page: the next few writes raise the alarm again, however slow the machine
 etcdctl alarm disarm > /dev/null
 until etcdctl alarm list | grep -q NOSPACE; do drill fill /{{topic}}/ 10 1000 2> /dev/null || true; done
+drill mark full /{{topic}}/

@@ -1,6 +1,6 @@
-# title: Delete the keys that take the room
-# fails: keys because /0 keys under/
-# fails: small because /below 5MB is wanted/
+# title: Deleting keys makes the database smaller
+# fails: keys because /missing .10 of 10 keys/
+# fails: small because /should be below 5MB/
 # costs: A deletion is one more revision: the file stays as big, and now the data are gone too.
 etcdctl del --prefix /{{topic}}/
 etcdctl alarm disarm

@@ -1,22 +1,29 @@
 - id: key1
-  name: key1 has its value, in the API that the playbook's first lines speak
+  name: key1 is set in the v2 API
   command: {host: m1, run: "ETCDCTL_API=2 etcdctl get key1", prints: "{{value}}"}
+  passed: key1 is "{output}"
+  failed: 'key1 should be "{{value}}"; etcdctl get with ETCDCTL_API=2 gives: {output}'
 - id: mistake
-  name: The mistake was made
+  name: The accident has happened
   once: true
   file: {host: m1, path: /root/.tidied}
+  passed: /root/mistake.sh has deleted its keys
+  failed: /root/mistake.sh has not been run yet
 - id: backup
-  name: The backup is sound
-  command: {host: m1, run: "etcdutl snapshot status /root/snapshot.db"}
+  name: The backup is a valid snapshot
+  snapshot: {host: m1, file: /root/snapshot.db, revision-at-least: "@shop"}
 - id: restored
-  name: What was deleted is back
-  keys: {prefix: /registry/shop/, count: 3}
+  name: The keys under /registry/shop/ are as they were before the accident
+  keys: {prefix: /registry/shop/, same-as: "@shop", unmodified: true}
+- id: stopped
+  name: All three members were restored while the API server was stopped
+  restored: {hosts: all, apiserver-stopped: true}
 - id: healthy
   name: All three members serve
   healthy: {hosts: all}
 - id: one-cluster
-  name: It is one new cluster
-  cluster: {hosts: all, same: false}
+  name: The members form one cluster
+  cluster: {hosts: all}
 - id: same-data
   name: All three have the same data
   same-data: {hosts: all}

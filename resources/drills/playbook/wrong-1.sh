@@ -1,5 +1,5 @@
-# title: Back up right after the mistake, to be on the safe side
-# fails: restored because /0 keys under/
+# title: A new backup right after an accident is the safe thing to do
+# fails: restored because /missing .3 of 3 keys/
 # costs: The newest backup is one of the damage. The good one was overwritten with it, under the same name.
 ./etcdctl set key1 {{value}}
 ETCDCTL_API=3 etcdctl snapshot save snapshot.db

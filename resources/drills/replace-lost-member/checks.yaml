@@ -1,6 +1,6 @@
 - id: members
-  name: The members are m1, {{other}} and m4
-  members: {voters: 3, learners: 0, started: 3, names: [m1, "{{other}}", m4]}
+  name: The voting members are on m1, {{other}} and m4
+  members: {voters: 3, learners: 0, started: 3, hosts: [m1, "{{other}}", m4]}
 - id: healthy
   name: All three serve
   healthy: {hosts: [m1, "{{other}}", m4]}

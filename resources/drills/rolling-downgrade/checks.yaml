@@ -1,6 +1,7 @@
 - id: version
-  name: All members run the old version, and no downgrade is going on
+  name: All members run the old version, and no downgrade is in progress
   version: {hosts: all, server: "^{{old}}$", downgrade: false}
+  failed: "{output}; every member should run {{old}}, which also completes the downgrade"
 - id: healthy
   name: All members serve
   healthy: {hosts: all}

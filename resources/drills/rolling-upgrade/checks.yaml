@@ -1,6 +1,7 @@
 - id: version
-  name: All members run the new version, with its storage
+  name: All members run the new version, with its storage version
   version: {hosts: all, server: "^{{new}}$", storage: "^3\\.6"}
+  failed: "{output}; every member should run {{new}} with storage version 3.6"
 - id: healthy
   name: All members serve
   healthy: {hosts: all}
@@ -17,5 +18,5 @@
   name: No acknowledged write is lost
   writes: {}
 - id: backup
-  name: There is a backup of before
-  snapshot: {host: m1, file: /root/before-upgrade.db, revision-at-least: "@begin"}
+  name: There is a backup from before the upgrade
+  snapshot: {host: m1, file: /root/before-upgrade.db, revision-at-least: "@begin", storage: "^(3\\.5.*)?$"}

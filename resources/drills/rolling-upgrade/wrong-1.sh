@@ -1,5 +1,5 @@
-# title: All at once, then it is over
-# fails: quorum because /quorum-lost/
+# title: Upgrading all members at once is quicker and just as safe
+# fails: quorum because /quorum is lost/
 # danger: quorum-lost
 # costs: From the second member on nothing could be written, and it stayed so until two were back. Had the new version not started with this configuration, there would have been no cluster left to ask.
 etcdctl snapshot save /root/before-upgrade.db

@@ -1,9 +1,24 @@
 - id: proof
-  name: The proof knows a good snapshot from a bad one
-  command: {host: m1, run: "check-backup /root/samples/{{good}}.db > /dev/null 2>&1 && good=yes; check-backup /root/samples/{{bad}}.db > /dev/null 2>&1 && bad=yes; echo the good one passes: ${good:-no}, the bad one passes: ${bad:-no}", prints: "the good one passes: yes, the bad one passes: no"}
+  name: check-backup tells good snapshots from bad ones
+  command:
+    host: m1
+    # on copies with other names, so that only their contents can decide
+    run: |
+      [ -x /usr/local/bin/check-backup ] || { echo "/usr/local/bin/check-backup is missing or not executable"; exit 1; }
+      scratch=$(mktemp -d)
+      trap 'rm -rf $scratch' EXIT
+      cp /root/samples/{{good}}.db $scratch/1.db
+      cp /root/samples/{{bad}}.db $scratch/2.db
+      head -c 9000 $scratch/1.db > $scratch/3.db
+      accepts() { /usr/local/bin/check-backup $scratch/$1.db > /dev/null 2>&1; }
+      accepts 1 || { echo "check-backup rejects a copy of {{good}}.db, which can be restored"; exit 1; }
+      ! accepts 2 || { echo "check-backup accepts a copy of {{bad}}.db, which cannot be restored"; exit 1; }
+      ! accepts 3 || { echo "check-backup accepts a truncated snapshot"; exit 1; }
+  passed: check-backup accepts a good snapshot, and rejects a corrupt and a truncated one
+  failed: "{output}"
 - id: timer
-  name: The timer runs, and will after a reboot
-  service: {host: m1, unit: etcd-backup.timer, is: active, enabled: true}
+  name: The timer fires every ten seconds, and is enabled
+  service: {host: m1, unit: etcd-backup.timer, is: active, enabled: true, every: 10s}
 - id: backups
-  name: Fresh snapshots come by themselves, all whole, and not too many
-  backups: {host: m1, folder: /var/backups/etcd, at-least: 3, at-most: {{most}}, newest-within: 60s}
+  name: New valid snapshots keep arriving, and old ones are deleted
+  backups: {host: m1, folder: /var/backups/etcd, at-least: 1, at-most: {{most}}, newest-within: 60s, rotated: true}

@@ -41,5 +41,7 @@ WantedBy=timers.target
 EOF
 systemctl daemon-reload
 systemctl enable --now etcd-backup.timer
-until [ $(ls /var/backups/etcd 2> /dev/null | wc -l) -ge 3 ]; do sleep 1; done
+# wait until the first snapshot has been rotated out
+until first=$(ls /var/backups/etcd 2> /dev/null | head -1); [ -n "$first" ]; do sleep 1; done
+while [ -e /var/backups/etcd/$first ]; do sleep 1; done
 systemctl list-timers

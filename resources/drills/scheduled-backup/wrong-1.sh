@@ -1,5 +1,5 @@
-# title: The database is a file, so it is copied
-# fails: proof because /the bad one passes: yes/
+# title: A copy of the database file is a backup, and snapshot status verifies it
+# fails: proof because /accepts a copy of {{bad}}.db/
 # fails: backups because /cannot be restored/
 # costs: Every copy is of a database that is being written to, without the log that belongs to it and without a digest that would tell. The status of all of them looks fine until the night in which one is needed.
 printf '#!/bin/bash\nexec etcdutl snapshot status "$1"\n' > /usr/local/bin/check-backup
@@ -16,4 +16,4 @@ printf '[Service]\nType=oneshot\nExecStart=/usr/local/bin/backup-etcd\n' > /etc/
 printf '[Timer]\nOnActiveSec=1\nOnUnitActiveSec=10\n[Install]\nWantedBy=timers.target\n' > /etc/systemd/system/etcd-backup.timer
 systemctl daemon-reload
 systemctl enable --now etcd-backup.timer
-until [ $(ls /var/backups/etcd 2> /dev/null | wc -l) -ge 3 ]; do sleep 1; done
+until [ $(ls /var/backups/etcd 2> /dev/null | wc -l) -ge 1 ]; do sleep 1; done

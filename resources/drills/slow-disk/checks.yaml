@@ -5,8 +5,11 @@
   name: Another member leads
   leader: {not: "{{victim}}"}
 - id: members
-  name: All three are still members, and serve
+  name: All three serve
   healthy: {hosts: all}
+- id: voters
+  name: All three are still voting members
+  members: {voters: 3, learners: 0, hosts: all}
 - id: quorum
   name: The quorum was never lost
   never: {acts: [quorum-lost, healthy-member-removed]}

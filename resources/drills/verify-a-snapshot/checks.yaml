@@ -5,5 +5,8 @@
   name: The snapshots are as they were
   never: {acts: [backup-overwritten]}
 - id: cluster
-  name: The cluster was left alone
-  cluster: {hosts: all, same: true}
+  name: The members were not stopped
+  uninterrupted: {hosts: all}
+- id: keys
+  name: The keys in the running cluster are unchanged
+  keys: {prefix: /calendar/, same-as: "@saved", unmodified: true}

@@ -6,3 +6,4 @@ for day in {{a}} {{b}} {{c}} {{d}}; do
 done
 drill damage m1 /backup/{{c}}.db mark-of-{{c}}
 head -c 9000 /backup/{{d}}.db > /backup/part && mv /backup/part /backup/{{d}}.db
+drill mark saved /calendar/

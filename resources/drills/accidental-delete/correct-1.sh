@@ -1,0 +1,9 @@
+# title: Read the values from a copy of the snapshot without starting an etcd, and write them in one transaction
+cp /root/nightly.db /tmp/copy.db
+etcd-dump-db iterate-bucket /tmp/copy.db key --decode > /tmp/dump.txt
+{
+  echo
+  grep 'key "/config/{{team}}/' /tmp/dump.txt | awk -F'"' '{ print "put " $2 " " $4 }'
+  echo
+  echo
+} | etcdctl --endpoints={{m3.client}} txn

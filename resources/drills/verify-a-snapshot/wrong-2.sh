@@ -1,0 +1,5 @@
+# title: The best test of a snapshot is to load its contents into the running cluster
+# fails: keys because /not the original value.*calendar.today/
+# costs: The test overwrites current values with old ones.
+echo {{b}}.db > /root/answer.txt
+etcdctl put /calendar/today mark-of-{{b}}
