@@ -5,24 +5,20 @@
 import { execFileSync } from "node:child_process";
 import { cpSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readProgress } from "../../core/drills/progress.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
 import { expiredCopy } from "../../core/ground/tls/expired-copy.ts";
 import { openOwners } from "../../core/hosts/files/host-owners.ts";
 import { HostTree } from "../../core/hosts/files/host-tree.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { runScript } from "../../core/hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
 import type { KeySpan } from "../../core/lab/contract/key-book.ts";
 import type { Commands } from "../../core/lab/contract/protocol.ts";
-import { createLab, LabCatalogue, openRecordingFile, spawnNodeMember } from "../../core/lab/index.ts";
+import { LabCatalogue, openRecordingFile } from "../../core/lab/index.ts";
 import { killedAt } from "../../core/lab/testing/killed-at.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
+import { inLab } from "./in-lab.ts";
 
 const archive = join(import.meta.dirname, "2b63522.tar.gz");
-const LEADER_MS = 60_000;
 
 describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_000 }, () => {
   let base: string;
@@ -36,29 +32,6 @@ describe.skipIf(missing.length > 0)(`what 0.1.0 stored${needs}`, { timeout: 240_
     catalogue = new LabCatalogue({ folder: join(data, "labs"), saved: join(data, "saved-labs"), version: "0", now: () => Date.now() });
   });
   afterAll(() => rmSync(base, { recursive: true, force: true }));
-
-  /** Opens the lab, has m1's shell run the script, and closes the lab. @returns what it printed */
-  async function inLab(folder: string, script: string): Promise<string> {
-    const lab = await createLab({
-      folder,
-      name: "released",
-      members: 1,
-      version: "0",
-      clock: nodeClock,
-      spawnMember: spawnNodeMember,
-      etcdProgram: resolve("dist/bin/etcd"),
-      programs: labPrograms,
-    });
-    try {
-      lab.start();
-      expect(await lab.waitForLeader(LEADER_MS)).toBe(true);
-      const terminal = new CapturingTerminal();
-      await runScript(script, { world: lab.world, host: lab.machine("m1"), terminal }, new AbortController().signal);
-      return terminal.stdout.toString() + terminal.stderr.toString();
-    } finally {
-      await lab.close();
-    }
-  }
 
   it("a host that is killed while its files get owners loses nothing, and the next opening does the rest", async () => {
     const contents = (root: string): string[][] =>

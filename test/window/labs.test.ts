@@ -6,6 +6,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { serveEndlessArchive } from "../../core/lab/testing/endless-archive.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsThere } from "./program-window.ts";
@@ -102,5 +103,19 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)("labs in Chromium
     expect(readdirSync(join(window.base, "labs"))).toEqual(["with-certificates"]);
     await page.keyboard.press("Escape");
     await page.getByTestId("labs").waitFor({ state: "detached" });
+  });
+
+  test("opening a saved lab shows its progress, and cancelling it leaves nothing behind", async () => {
+    const path = join(window.base, "big.qlab");
+    const served = serveEndlessArchive(path);
+    await fromMenu("All labs...");
+    await page.getByRole("button", { name: "Open a saved lab..." }).click();
+    await page.getByTestId("lab-path").fill(path);
+    await page.getByTestId("lab-go").click();
+    await page.getByText(/Unpacking and checking: \d+%/).waitFor();
+    await page.getByRole("button", { name: "Cancel" }).click();
+    await served;
+    await expect.poll(() => readdirSync(join(window.base, "labs")).filter((name) => name.startsWith(".")), { timeout: 60_000 }).toEqual([]);
+    await page.keyboard.press("Escape");
   });
 });

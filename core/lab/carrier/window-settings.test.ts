@@ -16,6 +16,12 @@ it("settings of a later release are refused by name, and stay as they are", () =
   expect(readFileSync(file, "utf8")).toBe('{"version":2}');
 });
 
+it("settings that an editor has saved with a byte order mark are read without it", () => {
+  const settings = new WindowSettings(join(folder, "edited.json"));
+  settings.keep('\ufeff{"version":1}');
+  expect(settings.text).toBe('{"version":1}');
+});
+
 it.each(["{", "null", "{}"])("settings that read %s are replaced", (text) => {
   const settings = new WindowSettings(join(folder, "window.json"));
   settings.keep(text);

@@ -2,12 +2,13 @@ import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import { statfs } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { afterEach, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import * as host from "../../ground/platform/rights/fs.ts";
 import { LAB_TEMPLATES, type LabShape, nameProblem, settledShape, shapeProblem } from "../contract/labs.ts";
 import { lockLab, readLabFile, writeLabFile } from "./lab-file.ts";
@@ -16,6 +17,8 @@ import { readTar, type TarEntry, writeTar } from "../../hosts/shell/tar-archive.
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { openOwners } from "../../hosts/files/host-owners.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
+
+vi.mock("node:fs/promises", { spy: true });
 
 const shape: LabShape = LAB_TEMPLATES[0]!.shape;
 let base: string;
@@ -242,6 +245,27 @@ describe("a saved lab", () => {
     expect(readFileSync(join(root, "root", `${"long-".repeat(30)}name é`), "utf8")).toBe("long");
     expect(readlinkSync(join(root, "root/data"))).toBe(join(root, "var/lib/etcd"));
     expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
+  });
+
+  it("reports its progress, and is not unpacked at all where it does not fit", async () => {
+    const { path } = await catalogue.save(furnished("gift"));
+    const onProgress = vi.fn<(done: number, total: number) => void>();
+    const disk = await statfs(base);
+    vi.mocked(statfs).mockResolvedValueOnce({ ...disk, bsize: 1024, bavail: 64 * 1024 + 50 });
+    await expect(catalogue.import(path, "", { onProgress })).rejects.toThrow("not enough disk space");
+    expect(onProgress).not.toHaveBeenCalled();
+    expect(readdirSync(catalogue.folder)).toEqual(["gift"]);
+    await catalogue.import(path, "", { onProgress });
+    const [done, total] = onProgress.mock.lastCall!;
+    expect([onProgress.mock.calls[0], done]).toEqual([[0, total], total]);
+    expect(total).toBeGreaterThan(100_000);
+  });
+
+  it("is neither written nor cloned once that is interrupted", async () => {
+    const id = furnished("gift");
+    await expect(catalogue.save(id, join(base, "gift.qlab"), undefined, AbortSignal.abort())).rejects.toThrow("aborted");
+    await expect(catalogue.clone(id, "copy", AbortSignal.abort())).rejects.toThrow("aborted");
+    expect([readdirSync(base), readdirSync(catalogue.folder)]).toEqual([["labs"], ["gift"]]);
   });
 
   it.each(["a:b", "mnt-etcd\\x2ddata.mount", "..\\..\\x"])("comes back with a file named %s, and a link to it", async (name) => {

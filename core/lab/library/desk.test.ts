@@ -2,7 +2,7 @@ import { X509Certificate } from "node:crypto";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { nodeClock } from "../../ground/platform/node/clock.ts";
 import { WindowSession } from "../carrier/window-session.ts";
 import type { HostFrame } from "../contract/protocol.ts";
@@ -84,6 +84,32 @@ class TestWindow {
     return Object.fromEntries(labs.map((lab) => [lab.name, `${lab.state}${lab.shown ? ", shown" : ""}, ${lab.windows}`]));
   }
 }
+
+it("saving a lab that runs leaves its faults and its stopped members as they are", async () => {
+  const window = new TestWindow();
+  await expect.poll(() => desk.first.machine("m1").view().process).toBe("running");
+  await window.ask("fault.disk", { host: "m1", kind: "slow-fsync", amount: 30 });
+  await window.ask("member.stop", { host: "m1" });
+  const faults = desk.first.faults.list();
+  await window.ask("labs.save", { id: "~1", stopFirst: true });
+  expect(desk.first.snapshot().state.faults).toEqual(faults);
+  expect(members).toHaveLength(1);
+});
+
+it.each<[string, (window: TestWindow) => unknown]>([
+  ["the user cancels it", (window) => window.ask("labs.cancelImport")],
+  ["its window is closed", (window) => window.session.close()],
+  ["the program exits", () => desk.close()],
+])("opening a saved lab leaves nothing behind when %s", async (_, interrupt) => {
+  const window = new TestWindow();
+  const { path } = await catalogue.save(catalogue.create("gift", shape));
+  const imports = vi.spyOn(catalogue, "import");
+  const asked = window.ask("labs.import", { path, name: "" }).catch(() => undefined);
+  await interrupt(window);
+  await expect(imports.mock.results[0]!.value).rejects.toThrow("was cancelled");
+  await asked;
+  expect(readdirSync(catalogue.folder)).toEqual(["gift"]);
+});
 
 describe("the lab of a tour", () => {
   async function touring(window = new TestWindow()): Promise<TestWindow> {

@@ -1,0 +1,33 @@
+/** Runs a script in a stored lab, with real members. */
+import { resolve } from "node:path";
+import { expect } from "vitest";
+import { nodeClock } from "../../core/ground/platform/node/clock.ts";
+import { labPrograms } from "../../core/hosts/shell/programs.ts";
+import { runScript } from "../../core/hosts/shell/script-runner.ts";
+import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
+
+const LEADER_MS = 60_000;
+
+/** Opens the lab, has m1's shell run the script, and closes the lab. @returns what it printed */
+export async function inLab(folder: string, script: string): Promise<string> {
+  const lab = await createLab({
+    folder,
+    name: "released",
+    members: 1,
+    version: "0",
+    clock: nodeClock,
+    spawnMember: spawnNodeMember,
+    etcdProgram: resolve("dist/bin/etcd"),
+    programs: labPrograms,
+  });
+  try {
+    lab.start();
+    expect(await lab.waitForLeader(LEADER_MS)).toBe(true);
+    const terminal = new CapturingTerminal();
+    await runScript(script, { world: lab.world, host: lab.machine("m1"), terminal }, new AbortController().signal);
+    return terminal.stdout.toString() + terminal.stderr.toString();
+  } finally {
+    await lab.close();
+  }
+}
