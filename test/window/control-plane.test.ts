@@ -98,6 +98,8 @@ describe("the way of a command", () => {
     });
     expect(states([read({ operations: [operation({ op: "range", revision: 9 })] })])).toEqual(["client reached", "server reached", "etcd reached"]);
     expect(states([read({ source: "cache", resourceVersion: "9" })])).toEqual(["client reached", "server reached", "caches reached"]);
+    const consistent = read({ source: "cache", operations: [operation({ op: "get", key: "/registry/pods/", revision: 9 })] });
+    expect(states([consistent])).toEqual(["client reached", "server reached", "etcd reached", "caches reached"]);
     expect(states([read({ code: 500, operations: [operation({ op: "range", outcome: "unavailable", error: "timed out" })] })])).toEqual([
       "client reached",
       "server failed",
