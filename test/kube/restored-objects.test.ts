@@ -22,10 +22,11 @@ let store: MemoryStore;
 let api: Api;
 let cluster: Cluster;
 
-beforeEach(() => {
+beforeEach(async () => {
   store = new MemoryStore();
   api = memoryApi(nodeClock, kinds, { storeFor: () => store });
   cluster = new Cluster({ door: new InnerDoor(api), mirrored: MIRRORED, clock: nodeClock, draw: Math.random, log: () => undefined });
+  for (const name of ["shop", "staging"]) await api.named("", "namespaces")!.writes.create("", { metadata: { name } }, TESTER);
 });
 afterEach(async () => {
   await cluster.close();
@@ -79,7 +80,6 @@ it("in a list it stays with its element, when that is changed and moved", async 
 });
 
 it("the controllers recognise the revisions and ReplicaSets of Kubernetes 1.34, and still roll out a change", async () => {
-  for (const name of ["shop", "staging"]) await api.named("", "namespaces")!.writes.create("", { metadata: { name } }, TESTER);
   for (const line of readFileSync(join(import.meta.dirname, "workloads-1.34.jsonl"), "utf8")
     .trim()
     .split("\n")) {
