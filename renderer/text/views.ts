@@ -161,7 +161,7 @@ export const viewsText = {
     toKey: "Show this key",
     whySafe: "Why it is safe",
     whyNotYet: "Why it is not safe yet",
-    safe: "It is committed: a leader has replicated it, or a later entry of its own term, to a majority. Every future leader has it, because a member votes only for a candidate whose log is at least as up to date as its own: the later last term wins, and only with equal last terms the longer log.",
+    safe: "It is committed: a leader has replicated an entry of its own term, this one or a later one, to a majority. Every future leader has it, because a member votes only for a candidate whose log is at least as up to date as its own: the later last term wins, and only with equal last terms the longer log.",
     notYet: (n: number, majority: number) =>
       `It is on disk at ${n} of the ${majority} members that a majority takes. Until it is committed, a new leader may overwrite it.`,
     learnersNotCounted: "Learners do not count toward a majority.",

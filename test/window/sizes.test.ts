@@ -47,7 +47,7 @@ describe.skipIf(chromiumPath === undefined)("large things in Chromium (apt-get i
     await page.getByTestId("entry-list").getByRole("option").first().click();
     await page
       .getByTestId("entry-why")
-      .getByText(/^It is committed: a leader has replicated it/)
+      .getByText(/^It is committed: a leader has replicated an entry of its own term/)
       .waitFor();
     const devtools = await page.context().newCDPSession(page);
     await devtools.send("HeapProfiler.collectGarbage");
