@@ -160,13 +160,16 @@ END
           ({ use, subject, authority, endsAt }) =>
             `${use}: ${subject} by ${authority} for ${endsAt === null ? "no" : Math.round((endsAt - Date.now()) / 86_400_000)} days`,
         );
-    await typed("echo damaged > /etc/kubernetes/pki/front-proxy-client.crt", "m2");
+    const damaged = "/etc/kubernetes/pki/front-proxy-client.crt";
+    await typed(`cp ${damaged} /root/good.crt; echo damaged > ${damaged}`, "m2");
     expect(await map()).toEqual([
       "kubelet: O=system:nodes, CN=system:node:m2 by /etc/kubernetes/pki/ca.crt for 365 days",
       "to-kubelet: O=kubeadm:cluster-admins, CN=kube-apiserver-kubelet-client by /etc/kubernetes/pki/ca.crt for 365 days",
       "to-etcd: CN=kube-apiserver-etcd-client by /etc/kubernetes/pki/etcd/ca.crt for 365 days",
       "front-proxy:  by  for no days",
     ]);
+    // the API server does not start without it
+    await typed(`cp /root/good.crt ${damaged}`, "m2");
   });
 
   it("has kubelets that fail for what is wrong with them", async () => {
