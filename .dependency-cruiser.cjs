@@ -163,6 +163,7 @@ const may = {
     "lab/contract",
     "kubernetes/schema",
     "programs",
+    "programs/kubeadm",
     "etcd/client",
     "etcd/bbolt",
     "etcd/wal",

@@ -40,7 +40,8 @@ export function accessOf(own: HostAddress, settings: ReadonlyMap<string, string>
   return { url: clientUrlOf(own, true), tls: { ca: file("trusted-ca-file"), ...pair } };
 }
 
-function sectionOf(json: string | undefined): Partial<Record<string, string>> {
+/** The text values of a section of etcd's config file, such as `client-transport-security`. */
+export function sectionOf(json: string | undefined): Partial<Record<string, string>> {
   if (json === undefined) return {};
   try {
     const value: unknown = JSON.parse(json);

@@ -1,5 +1,5 @@
 /**
- * Every drill keeps its promise: the set-up alone fails, the reference passes, each wrong solution fails for its stated reason.
+ * Every drill keeps its promise: the set-up alone fails, the reference and each correct solution pass, each wrong solution fails for its stated reason.
  * Here the short ones; `DRILLS=all DRILL_SEEDS=1,2,3` runs the whole set (`npm run test:drills`), `DRILLS=first-key,learner` some.
  */
 import { existsSync } from "node:fs";
@@ -18,6 +18,14 @@ const missing = !existsSync(program);
 describe("the drills' folder", () => {
   it.each(library.names())("%s is as the format says", (name) => {
     expect(library.lint(name)).toEqual([]);
+  });
+
+  it.each(library.names())("%s has another correct solution and a near miss, and its checks explain themselves", (name) => {
+    const { solutions, checks, kubernetes } = library.read(name, 1);
+    expect(solutions.map((one) => one.name)).toEqual(expect.arrayContaining(["correct-1", "wrong-1", "wrong-2"]));
+    const unexplained = checks.filter(({ kind, passed, failed }) => kind.name === "command" && (passed === undefined || failed === undefined));
+    expect(unexplained.map(({ id }) => id)).toEqual([]);
+    expect(checks.some(({ kind }) => kind.name === "access-control")).toBe(kubernetes);
   });
 });
 

@@ -44,6 +44,12 @@ describe("the flags of etcd", () => {
     expect(texts(seen({ "listen-client-urls": "https://127.0.0.1:2379" }), mutual)).toEqual(["etcd on m1 accepts client connections without a certificate"]);
     expect(texts(seen({}), seen({}))).toEqual([]);
   });
+
+  it("are also read from the sections of a config file", () => {
+    const withSection = (section: object) => seen({ "listen-client-urls": "https://127.0.0.1:2379", "client-transport-security": JSON.stringify(section) });
+    expect(texts(withSection({ "trusted-ca-file": "ca.crt" }), mutual)).toEqual([]);
+    expect(texts(withSection({ "cert-file": "server.crt" }), mutual)).toEqual(["etcd on m1 accepts client connections without a certificate"]);
+  });
 });
 
 describe("RBAC", () => {

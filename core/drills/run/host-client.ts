@@ -4,6 +4,8 @@ import { HostChannel, type ReachedHost } from "../../hosts/host-channel.ts";
 
 /** An etcd ends the connection of a client that pings more often than every 5 s (--grpc-keepalive-min-time). */
 const KEEPALIVE_MS = 7000;
+/** Long enough for a TLS handshake on a busy laptop: a check must not fail for that. Each call has its own, shorter deadline. */
+const DIAL_MS = 10_000;
 
 export function clientOf(host: ReachedHost): Client {
   const reached: ReachedHost = {
@@ -16,5 +18,5 @@ export function clientOf(host: ReachedHost): Client {
     // a drill asks learners, too: it knows what they answer
     member: { isLearner: false },
   };
-  return new Client(new HostChannel(reached, { dialTimeoutMs: 1000, keepaliveTimeMs: KEEPALIVE_MS, keepaliveTimeoutMs: 2000 }));
+  return new Client(new HostChannel(reached, { dialTimeoutMs: DIAL_MS, keepaliveTimeMs: KEEPALIVE_MS, keepaliveTimeoutMs: 2000 }));
 }

@@ -1,4 +1,5 @@
 /** Asks the running API servers and etcd members what they let through. */
+import { sectionOf } from "../../hosts/host-access.ts";
 import { ApiError } from "../../kubernetes/server/api-error.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import { at, listAt } from "../../kubernetes/server/kube-object.ts";
@@ -85,7 +86,8 @@ export function etcdExposures(host: string, flags: ReadonlyMap<string, string>):
     const urls = flags.get(`listen-${side}-urls`);
     // a member without peers may leave its peer port at the default, which is on loopback
     if (urls === undefined && side === "peer") return [];
-    const verifies = flags.get(`${prefix}client-cert-auth`) === "true" || (flags.get(`${prefix}trusted-ca-file`) ?? "") !== "";
+    // etcd requires a certificate whenever it has a trusted CA, whatever --client-cert-auth says
+    const verifies = (sectionOf(flags.get(`${side}-transport-security`))["trusted-ca-file"] ?? flags.get(`${prefix}trusted-ca-file`) ?? "") !== "";
     const isPlain = (urls ?? "http://").includes("http://");
     if (verifies && !isPlain) return [];
     return [{ id: `etcd-${side}`, text: `etcd on ${host} accepts ${side} connections without ${isPlain ? "TLS" : "a certificate"}`, isDefault: true }];
