@@ -80,6 +80,8 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       });
       lab.start();
       for (const host of without) await lab.machine(host).services.stop("kube-apiserver");
+      // a service that was stopped stays stopped when the lab is opened again
+      if (flavour === "systemd") for (const host of ["m2", "m3"]) if (!without.includes(host)) await lab.machine(host).services.start("kube-apiserver");
       await expect.poll(() => at("m1", "get", "--raw", "/readyz").catch(String), WAIT).toBe("ok");
       expect(await lab.whenFounded(WAIT.timeout)).toBe(true);
     }
