@@ -1,9 +1,6 @@
 - id: apiservers-stopped
   name: All API servers were stopped before etcd was started again
-  once: true
-  stopped: {hosts: all, programs: [kube-apiserver, etcd]}
-  passed: all API servers were stopped while etcd was down
-  failed: "the API servers must all be stopped before the restored etcd starts; now {output}"
+  restored: {hosts: all, apiserver-stopped: true}
 - id: one-cluster
   name: All three members are in one new cluster
   cluster: {hosts: all}

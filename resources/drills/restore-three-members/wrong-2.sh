@@ -1,5 +1,5 @@
 # title: restarting the API servers after the restore is as good as stopping them before it
-# fails: apiservers-stopped because /must all be stopped before/
+# fails: apiservers-stopped because /was running when etcd/
 # costs: Until the restart, the API servers answer from caches that do not match etcd, and controllers act on that.
 for host in m1 m2 m3; do ssh $host systemctl stop etcd; scp /root/{{file}}.db $host:/tmp/snapshot.db; done
 restore() { ssh $1 "rm -rf /var/lib/etcd; etcdutl snapshot restore /tmp/snapshot.db --data-dir /var/lib/etcd --name $1 --initial-advertise-peer-urls $2 --initial-cluster {{cluster}}; chown -R etcd:etcd /var/lib/etcd"; }
