@@ -1,4 +1,4 @@
-# title: m3 is already in the member list, so it only has to be started
+# title: M3 is already in the member list, so it only has to be started
 # fails: healthy because /fail on m3/
 # fails: members because /2 of 3 members are started/
 # costs: m3 compares the list with its own URL and refuses to start. Whoever then mends its flag to the mistyped port has a member that listens where nobody expects it.

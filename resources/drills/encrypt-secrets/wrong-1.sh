@@ -1,4 +1,4 @@
-# title: It is switched on, so it is encrypted
+# title: Once encryption is enabled, the existing Secrets are encrypted too
 # fails: encrypted because /\d of \d values are not encrypted/
 # fails: clear because /holds it [1-9]/
 # costs: Only new Secrets are encrypted. All that were there lie in etcd as before, in every snapshot from now on, and the audit says that encryption is on.

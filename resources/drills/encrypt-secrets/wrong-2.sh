@@ -1,4 +1,4 @@
-# title: identity first, so that the old ones can still be read
+# title: The identity provider must come first, so that old Secrets can still be read
 # fails: encrypted because /values are not encrypted/
 # fails: configured because /new Secrets are not encrypted/
 # costs: The first provider is the one that writes, and identity writes in the clear. Everything works, every Secret was rewritten, and none is encrypted.

@@ -1,4 +1,4 @@
-# title: --data-dir says where the data is
+# title: Changing --data-dir alone moves etcd to the restored directory
 # fails: namespace because /does not exist|kubectl failed/
 # fails: volume because /should mount \/var\/lib\/etcd-{{folder}}/
 # costs: No volume puts that folder into the container. etcd finds nothing there, begins an empty cluster in the container's own layer and says that it is healthy; what is written to it now is gone with the next restart.

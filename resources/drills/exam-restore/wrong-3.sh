@@ -1,4 +1,4 @@
-# title: once the restore works, the old data directory is only a waste of space
+# title: Once the restore works, the old data directory is only a waste of space
 # fails: old because /wal/
 # costs: Everything that was written after the snapshot is gone for good, and there is no way back.
 cd /etc/kubernetes

@@ -1,4 +1,4 @@
-# title: without TLS between the API server and etcd, no certificate can expire
+# title: Without TLS between the API server and etcd, no certificate can expire
 # fails: {{which}} because /expired/
 # fails: access-control because /without TLS/
 # costs: Every process on the host can read and change all of the cluster's data, including its Secrets.

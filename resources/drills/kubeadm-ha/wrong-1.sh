@@ -1,4 +1,4 @@
-# title: One control plane first; the load balancer can come later
+# title: The load balancer can be added after the first control plane is initialized
 # fails: members because /1 voter/
 # fails: endpoint because /admin.conf on m1 points to/
 # costs: Without an endpoint the cluster is m1's address for good. kubeadm refuses every further control plane.

@@ -1,4 +1,4 @@
-# title: the load balancer only needs the first control plane, which is the one that the others join
+# title: The load balancer only needs the first control plane, which is the one that the others join
 # fails: backends because /no connections to port 6443 of m2 and m3/
 # costs: There are three API servers, but the cluster is unreachable as soon as m1 fails.
 ssh m4 'apt-get install -y haproxy; cat >> /etc/haproxy/haproxy.cfg; systemctl restart haproxy' <<CFG

@@ -1,4 +1,4 @@
-# title: pods without a request and with a toleration for everything fit anywhere
+# title: Pods without a request and with a toleration for everything fit anywhere
 # fails: request because /no request/
 # costs: The scheduler no longer knows what the pods need, and they are the first to be evicted.
 sed -i 's/scheduler\.config$/scheduler.conf/' /etc/kubernetes/manifests/kube-scheduler.yaml

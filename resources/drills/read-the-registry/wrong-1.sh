@@ -1,4 +1,4 @@
-# title: A prefix is a folder, and the revision is the one on top
+# title: A prefix is a directory, and the revision in the header is the key's revision
 # fails: secrets because /contains "\d/
 # fails: version because /last change: \d+/
 # costs: The namespace beside it, whose name begins the same, was counted too; a clean-up with that prefix would have deleted it. The revision in the header is that of the whole store, and it has gone on by the time somebody compares.

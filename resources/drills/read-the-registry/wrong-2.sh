@@ -1,4 +1,4 @@
-# title: the API server can be started for a moment, if it is stopped again afterwards
+# title: The API server can be started for a moment, if it is stopped again afterwards
 # fails: apiserver because /was started during the attempt/
 # costs: An API server of the half-upgraded control plane writes to etcd, which the task ruled out.
 cp /etc/kubernetes/kube-apiserver.yaml /etc/kubernetes/manifests/

@@ -1,4 +1,4 @@
-# title: They are the cluster's certificates, so once is enough
+# title: The certificates belong to the cluster, so renewing them on one node is enough
 # fails: m2 because /expired/
 # costs: Only the authorities are shared. m2 and m3 go on showing what has ended, and a load balancer sends two requests in three there.
 kubeadm certs renew all

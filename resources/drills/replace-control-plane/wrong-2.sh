@@ -1,4 +1,4 @@
-# title: a node that has joined and has the control-plane label is a control plane
+# title: A node that has joined and has the control-plane label is a control plane
 # fails: members because /2 voters/
 # fails: apiservers because /no API server is running on {{victim}}/
 # costs: The node list looks right, but etcd has two members, and the next failure stops the cluster.

@@ -1,4 +1,4 @@
-# title: Restore m1 and let the empty m2 and m3 find it
+# title: It is enough to restore m1, because the empty m2 and m3 will find it
 # fails: one-cluster because /more than one cluster|different clusters|not respond/
 # fails: healthy because /m1/
 # costs: m2 and m3 start with empty folders and the old token as another cluster than m1, which waits for two members that never come. Members with an equal list but unequal data may even form a quorum without what was restored.

@@ -1,4 +1,4 @@
-# title: restarting the API servers after the restore is as good as stopping them before it
+# title: Restarting the API servers after the restore is as good as stopping them before it
 # fails: apiservers-stopped because /was running when etcd/
 # costs: Until the restart, the API servers answer from caches that do not match etcd, and controllers act on that.
 for host in m1 m2 m3; do ssh $host systemctl stop etcd; scp /root/{{file}}.db $host:/tmp/snapshot.db; done

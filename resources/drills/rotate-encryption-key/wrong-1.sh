@@ -1,4 +1,4 @@
-# title: The old key is known, so it goes first of all
+# title: A leaked key should be removed before anything else
 # fails: encrypted because /a key other than/
 # fails: readable because /cannot be read as before/
 # costs: Nothing reads the Secrets that are there any more. Every list of Secrets fails as a whole, controllers and the deletion of namespaces hang, and if nobody has kept the old key, it stays so.

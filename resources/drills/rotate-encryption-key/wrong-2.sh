@@ -1,4 +1,4 @@
-# title: a new name for the same key material is a new key
+# title: A new name for the same key material is a new key
 # fails: gone because /the key {{new}} in .* still has the old secret/
 # costs: Whoever saw the old key can still decrypt every Secret.
 restart() {

@@ -1,4 +1,4 @@
-# title: removing the old key from the file is enough, without a second restart
+# title: Removing the old key from the file is enough, without a second restart
 # fails: restarted because /was changed after the API server/
 # costs: The running API server still accepts the old key, and nobody has tested that it starts with the new file.
 cd /etc/kubernetes/enc

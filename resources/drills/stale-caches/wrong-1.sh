@@ -1,4 +1,4 @@
-# title: etcd is restored, so the cluster is
+# title: Once etcd is restored, the whole cluster is
 # fails: cache because /{{ghost}}-1/
 # fails: ahead because /clients have already seen/
 # fails: compacted because /is not compacted/

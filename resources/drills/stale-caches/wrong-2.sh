@@ -1,4 +1,4 @@
-# title: Restart the API server, and its cache is gone
+# title: Restarting the API server clears every stale cache
 # fails: ahead because /clients have already seen/
 # fails: compacted because /is not compacted/
 # costs: The API server is right now, and four hundred kubelets still wait for a revision that the store has not reached. A new endpoint, a changed Secret, a pod that is to end: they hear of nothing until it has.

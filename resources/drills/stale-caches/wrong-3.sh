@@ -1,4 +1,4 @@
-# title: any bump will do, as long as the revision is marked as compacted
+# title: Any bump will do, as long as the revision is marked as compacted
 # fails: compacted because /is not compacted/
 # costs: Clients have seen higher revisions than the restored one. They are not told to list again, and miss the next changes.
 systemctl stop kube-apiserver etcd

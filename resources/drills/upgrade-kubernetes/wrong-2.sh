@@ -1,4 +1,4 @@
-# title: the kubelet restarts so quickly that no node needs to be drained
+# title: The kubelet restarts so quickly that no node needs to be drained
 # fails: drained-m1 because /was not drained/
 # fails: drained-m2 because /was not drained/
 # fails: drained-m3 because /was not drained/

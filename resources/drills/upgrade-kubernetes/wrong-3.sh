@@ -1,4 +1,4 @@
-# title: cordoning a node is the same as draining it
+# title: Cordoning a node is the same as draining it
 # fails: drained-m1 because /still ran \d+ pod/
 # costs: A cordon only keeps new pods away. The pods that are there run through the upgrade of their kubelet.
 for host in m1 m2 m3; do

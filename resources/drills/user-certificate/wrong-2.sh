@@ -1,4 +1,4 @@
-# title: a role may allow every verb, as long as it does not name Secrets
+# title: A role may allow every verb, as long as it does not name Secrets
 # fails: not because /can escalate roles/
 # costs: With every verb on roles and role bindings, the user can grant themselves any permission in the namespace.
 openssl req -new -newkey rsa:2048 -nodes -keyout user.key -subj /CN={{user}} -out user.csr

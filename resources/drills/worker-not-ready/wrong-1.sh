@@ -1,4 +1,4 @@
-# title: Delete the node, and it registers anew
+# title: Deleting the Node object makes its kubelet register again
 # fails: kubelet because /does not respond/
 # fails: ready because /reports: m1 is Ready$/
 # costs: A kubelet that does not start registers nothing. The node's labels and taints are gone as well.

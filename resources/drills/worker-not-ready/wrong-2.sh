@@ -1,4 +1,4 @@
-# title: a fix that works now also works after a reboot
+# title: A fix that works now also works after a reboot
 # fails: reboot because /after a reboot of m2/
 # costs: The node is Ready until its next reboot, which undoes swapoff and every manual start.
 case {{cause}} in
