@@ -151,7 +151,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)("drills in Chromi
     await page.getByTestId("resource-deployments").waitFor();
     await press("Tab", "Tab", "Home");
     const at = (): Promise<string> => page.evaluate("document.activeElement.dataset.testid");
-    await expect.poll(at).toBe("resource-clusterrolebindings");
+    await expect.poll(at).toBe("resource-apiregistration.k8s.io/apiservices");
     for (let row = 0; row < 30 && (await at()) !== "resource-deployments"; row++) {
       const before = await at();
       await press("ArrowDown");
