@@ -42,7 +42,7 @@ describe.skipIf(!mayMount || missing.length > 0)(`a lab on a small disk${needs}$
     // the last one may have been written and not told
     const found = Number(/found (\d+)/.exec(out)?.[1]);
     expect([acknowledged, acknowledged + 1], out).toContain(found);
-    expect(out).toMatch(/^quorum-lab: EROFS: read-only file system.*\nexit 1\n$/m);
+    expect(out).toMatch(/^quorum-lab: EROFS: read-only file system.*\nexit 1$/m);
     expect(out).not.toContain("never");
   });
 });

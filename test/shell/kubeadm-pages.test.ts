@@ -44,6 +44,9 @@ describe.skipIf(missing.length > 0)(`pages of documentation, pasted on kubeadm's
       // the page tells it in words: change the volume's path to that folder
       ["m1", "sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-restored#' /etc/kubernetes/manifests/etcd.yaml", ""],
       ["m1", "systemctl restart kubelet.service", ""],
+      ["m1", "kubectl get namespace after", "NotFound", "eventually"],
+      // lists come from the stale watch cache until the API server restarts, which the page also demands in words
+      ["m1", "crictl stop $(crictl ps --name kube-apiserver -q)", ""],
       ["m1", "kubectl get namespaces | grep -c -e before -e after", /^1$/m, "eventually"],
       ["m1", "kubectl get namespaces", "before", "eventually"],
       ["m1", "kubectl -n kube-system delete pod <name-of-etcd-pod>", 'pod "etcd-m1" deleted', "eventually"],

@@ -31,7 +31,7 @@ describe.skipIf(missing.length > 0)(`labs on the command line${needs}`, { timeou
   it("sh says that it creates a lab, and an undo over new data fails with the reason", async () => {
     const folder = join(base, "typo");
     const first = await run("sh", "--lab", folder, "--members", "1", "-c", "etcdctl put precious data; systemctl stop etcd; fault delete-data m1");
-    expect(first.err).toBe(`lab: there is no lab ${folder}; creating one in ${folder}\n`);
+    expect(first.err).toBe(`lab: the lab "${folder}" does not exist; creating it in ${folder}\n`);
     const undo = "fault undo data-deleted:m1:1";
     const { out, err } = await run(
       "sh",

@@ -26,7 +26,7 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
   const folder = args.lab === undefined || catalogue === undefined ? mkdtempSync(join(tmpdir(), "quorum-lab-")) : labFolder(args.lab, catalogue);
   const terminal = processTerminal();
   try {
-    if (!fresh && !hasLab(folder)) terminal.err(`lab: there is no lab ${args.lab}; creating one in ${folder}\n`);
+    if (!fresh && !hasLab(folder)) terminal.err(`lab: the lab "${args.lab}" does not exist; creating it in ${folder}\n`);
     const lab = await createLab({
       folder,
       ...(catalogue !== undefined && { otherBlocks: catalogue.otherBlocks(catalogue.idOf(folder)) }),
