@@ -2,7 +2,8 @@ import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
-import { statfs } from "node:fs/promises";
+import fs from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -17,8 +18,6 @@ import { readTar, type TarEntry, writeTar } from "../../hosts/shell/tar-archive.
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { openOwners } from "../../hosts/files/host-owners.ts";
 import { replaceFile } from "../../ground/platform/node/replace-file.ts";
-
-vi.mock("node:fs/promises", { spy: true });
 
 const shape: LabShape = LAB_TEMPLATES[0]!.shape;
 let base: string;
@@ -250,8 +249,14 @@ describe("a saved lab", () => {
   it("reports its progress, and is not unpacked at all where it does not fit", async () => {
     const { path } = await catalogue.save(furnished("gift"));
     const onProgress = vi.fn<(done: number, total: number) => void>();
-    const disk = await statfs(base);
-    vi.mocked(statfs).mockResolvedValueOnce({ ...disk, bsize: 1024, bavail: 64 * 1024 + 50 });
+    const disk = await fs.statfs(base);
+    // not vi.mock: test files share their modules, so it would miss one that an earlier file has loaded
+    const statfs = vi.spyOn(fs, "statfs").mockResolvedValueOnce({ ...disk, bsize: 1024, bavail: 64 * 1024 + 50 });
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      statfs.mockRestore();
+      syncBuiltinESMExports();
+    });
     await expect(catalogue.import(path, "", { onProgress })).rejects.toThrow("not enough disk space");
     expect(onProgress).not.toHaveBeenCalled();
     expect(readdirSync(catalogue.folder)).toEqual(["gift"]);
