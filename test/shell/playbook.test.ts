@@ -79,11 +79,14 @@ etcdctl endpoint health --cluster | grep -c 'is healthy'
         ` ./etcdctl set key1 value1
 
  ./etcdctl get key1
-until kubectl create configmap playbook --from-literal=state=before > /dev/null 2>&1; do sleep 0.3; done
+retry() { for i in $(seq 200); do "$@" 2> /dev/null && return; sleep 0.3; done; "$@" || exit; }
+retry kubectl get --raw /readyz > /dev/null
+kubectl create configmap playbook --from-literal=state=before > /dev/null
 kubectl exec etcd-master -n kube-system etcdctl get / --prefix -keys-only | grep playbook
   ETCDCTL_API=3 etcdctl --endpoints http://127.0.0.1:4001 **snapshot save** snapshotdb --cert-file /xxx --key-file /... --ca-file
   ETCDCTL_API=3 etcdctl snapshot status snapshot.db
 kubectl delete configmap playbook
+for host in m2 m3; do retry ssh $host pgrep kube-apiserver; done > apiservers
  service kube-apiserver stop
  ETCDCTL_API=3 etcdctl snapshot restore snapshot.db  \\
   --name m1 \\
@@ -95,8 +98,11 @@ kubectl delete configmap playbook
  service etcd restart
 
  service kube-apiser start
-until kubectl get configmap playbook -o jsonpath='{.data.state}' 2> /dev/null; do sleep 0.3; done
-until kubectl -n kube-system logs etcd-m2 --tail=1 2> /dev/null | grep -o '{"level"'; do sleep 0.3; done
+retry kubectl get configmap playbook -o jsonpath='{.data.state}'
+retry kubectl -n kube-system logs etcd-m2 --tail=1 > log
+grep -o '{"level"' log
+# an API server that ran through the restore would keep its stale watch cache
+for host in m2 m3; do ssh $host pgrep kube-apiserver | grep -vcxf apiservers; done
 `,
         "--labs",
         labs,
@@ -105,7 +111,7 @@ until kubectl -n kube-system logs etcd-m2 --tail=1 2> /dev/null | grep -o '{"lev
       );
       expect(code, err).toBe(0);
       expect(out).toMatch(
-        /^value1\nvalue1\n\/registry\/configmaps\/default\/playbook\nSnapshot saved at snapshotdb\n(.*\n)+configmap "playbook" deleted\nbefore\{"level"\n$/,
+        /^value1\nvalue1\n\/registry\/configmaps\/default\/playbook\nSnapshot saved at snapshotdb\n(.*\n)+configmap "playbook" deleted\nbefore\{"level"\n1\n1\n$/,
       );
     } finally {
       rmSync(labs, { recursive: true, force: true });

@@ -5,7 +5,7 @@
 import type { ProgramIo } from "../../programs/program.ts";
 import type { ShellControl } from "./commands/command.ts";
 import type { RestoreCommand } from "./remarks/correction.ts";
-import { whenReady } from "./static-pods.ts";
+import { isRunning, turnStaticPod, whenReady } from "./static-pods.ts";
 import { type ShellHost, UnitError } from "./world.ts";
 import { isInTheWay } from "../../ground/platform/node/in-the-way.ts";
 import { existsSync, renameSync } from "../../ground/platform/rights/fs.ts";
@@ -85,7 +85,10 @@ export function startsEtcd(words: readonly string[]): boolean {
 
 /** The start of a restored cluster: data folders change places while no member runs, then all start together. */
 export class StagedStart {
-  private constructor(private readonly others: Promise<boolean>) {
+  private constructor(
+    private readonly others: Promise<boolean>,
+    private readonly startApiservers: () => Promise<boolean>,
+  ) {
     // `finish` throws it; until then it would count as unhandled, and end the lab
     others.catch(() => undefined);
   }
@@ -97,7 +100,10 @@ export class StagedStart {
     shell.world.memory.stagedRestore = undefined;
     const hosts = Object.keys(staged.folders).map((name) => shell.world.host(name)!);
     if (hosts.some((host) => !existsSync(host.files.real(staged.folders[host.name]!)))) return undefined;
-    if (!(await onEach(shell, hosts, "stopped", stop))) {
+    const apiservers = await stopOtherApiservers(shell, hosts);
+    const startApiservers = (): Promise<boolean> => onEach(shell, apiservers, "kube-apiserver", "started", (host) => controlApiserver(host, "start"));
+    if (!(await onEach(shell, hosts, "etcd", "stopped", stop))) {
+      await startApiservers();
       shell.remark("no data folder was replaced by the restored one: the next start of etcd tries again");
       shell.world.memory.stagedRestore = staged;
       return undefined;
@@ -105,23 +111,55 @@ export class StagedStart {
     for (const host of hosts) shell.remark(takePlace(host, staged.folders[host.name]!));
     // where the kubelet starts etcd, the line that asks its unit for it does nothing
     const others = hosts.filter((host) => host !== shell.host || host.memberIsPod === true);
-    return new StagedStart(onEach(shell, others, "started", start));
+    return new StagedStart(onEach(shell, others, "etcd", "started", start), startApiservers);
   }
 
   async finish(): Promise<void> {
     await this.others;
+    await this.startApiservers();
   }
 }
 
+/**
+ * A user who stopped this host's API server for the restore means those of the whole cluster. One that kept running would serve lists
+ * from its stale watch cache afterwards.
+ * @returns the hosts on which one is to be started again
+ */
+async function stopOtherApiservers(shell: ShellControl, hosts: readonly ShellHost[]): Promise<readonly ShellHost[]> {
+  const running = runsApiserver(shell.host) ? [] : hosts.filter(runsApiserver);
+  if (running.length === 0) return [];
+  const names = running.map((host) => host.name).join(" and ");
+  shell.remark(`also stopping kube-apiserver on ${names} until etcd is restored: a running API server would keep its stale watch cache`);
+  await onEach(shell, running, "kube-apiserver", "stopped", (host) => controlApiserver(host, "stop"));
+  return running;
+}
+
+function runsApiserver(host: ShellHost): boolean {
+  if (host.memberIsPod === true) return isRunning(host, "kube-apiserver");
+  return host.services.list().some(({ name, activity }) => name === "kube-apiserver.service" && activity === "active");
+}
+
+async function controlApiserver(host: ShellHost, verb: "start" | "stop"): Promise<void> {
+  if (host.memberIsPod !== true) return host.services[verb]("kube-apiserver");
+  const problem = await turnStaticPod(host, "kube-apiserver", verb);
+  if (problem !== undefined) throw new UnitError(1, problem);
+}
+
 /** @returns whether it was done everywhere; a remark tells of each host where it was not */
-async function onEach(shell: ShellControl, hosts: readonly ShellHost[], what: string, act: (host: ShellHost) => Promise<void>): Promise<boolean> {
+async function onEach(
+  shell: ShellControl,
+  hosts: readonly ShellHost[],
+  service: string,
+  what: string,
+  act: (host: ShellHost) => Promise<void>,
+): Promise<boolean> {
   const tryOn = async (host: ShellHost): Promise<boolean> => {
     try {
       await act(host);
       return true;
     } catch (error) {
       if (!(error instanceof UnitError || isInTheWay(error))) throw error;
-      shell.remark(`etcd on ${host.name} was not ${what}: ${error.message.replaceAll(host.files.root, "").split("\n")[0]!}`);
+      shell.remark(`${service} on ${host.name} was not ${what}: ${error.message.replaceAll(host.files.root, "").split("\n")[0]!}`);
       return false;
     }
   };

@@ -28,6 +28,8 @@ export function whenReady(host: ShellHost, pod: string): Promise<boolean> {
   return until(host, () => host.containers!.pods().some(({ name, ready }) => ready && name === running(host, pod)?.podName));
 }
 
+export const isRunning = (host: ShellHost, pod: string): boolean => running(host, pod) !== undefined;
+
 const running = (host: ShellHost, pod: string): { readonly podName: string } | undefined =>
   host.containers!.containers().find((one) => one.name === pod && one.state === "running");
 
