@@ -3,7 +3,7 @@
  * unlike in the command line programs.
  */
 import { fileURLToPath } from "node:url";
-import { plainWords } from "../core/programs/quorum-lab/arguments.ts";
+import { plainWords } from "../core/cli/arguments.ts";
 import { type PublishedPort, readPublishedPort } from "../core/lab/published-ports.ts";
 
 export interface AppOptions {

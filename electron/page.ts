@@ -1,9 +1,9 @@
 /** The window's files over a scheme of our own, with the same policy that the loopback server sends. */
 import { randomBytes } from "node:crypto";
 import { protocol } from "electron";
-import { contentSecurityPolicy } from "../core/lab/carrier/guard.ts";
-import { answerOf, StaticFiles } from "../core/lab/carrier/static-files.ts";
-import type { WindowSettings } from "../core/lab/carrier/window-settings.ts";
+import { contentSecurityPolicy } from "../core/lab/ui-server/guard.ts";
+import { answerOf, StaticFiles } from "../core/lab/ui-server/static-files.ts";
+import type { WindowSettings } from "../core/lab/ui-server/window-settings.ts";
 import { SCHEME } from "./channels.ts";
 
 /** Before the app is ready: the scheme has an origin and counts as secure, so that the clipboard works. */

@@ -1,6 +1,6 @@
 /** All that the page is given of Electron: the contract's link, and nothing more. */
 import { contextBridge, ipcRenderer } from "electron";
-import type { HostFrame, HostLink } from "../core/lab/contract/protocol.ts";
+import type { HostFrame, HostLink } from "../core/contract/protocol.ts";
 import { COMMAND, FRAME, HELLO, TAKEN } from "./channels.ts";
 
 const frameListeners: ((frame: HostFrame) => void)[] = [];

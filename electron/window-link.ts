@@ -4,10 +4,10 @@
  */
 import { ipcMain } from "electron";
 import type { IpcMainEvent, WebContents } from "electron";
-import { WindowSession } from "../core/lab/carrier/window-session.ts";
-import type { WindowSettings } from "../core/lab/carrier/window-settings.ts";
-import type { LabHost, LabHosts } from "../core/lab/contract/host.ts";
-import type { HostFrame } from "../core/lab/contract/protocol.ts";
+import { WindowSession } from "../core/lab/ui-server/window-session.ts";
+import type { WindowSettings } from "../core/lab/ui-server/window-settings.ts";
+import type { LabHost, LabHosts } from "../core/contract/host.ts";
+import type { HostFrame } from "../core/contract/protocol.ts";
 import { COMMAND, FRAME, HELLO, ORIGIN, TAKEN } from "./channels.ts";
 
 /** Frames on their way to a window before it counts as not reading. */

@@ -1,5 +1,5 @@
 /** How the window asks for something to be done, and why it cannot at the moment. */
-import type { CommandName, Commands } from "../core/lab/contract/protocol.ts";
+import type { CommandName, Commands } from "../core/contract/protocol.ts";
 import { lab, rewind, screen } from "./state/app.ts";
 import { text } from "./text/index.ts";
 

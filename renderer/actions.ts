@@ -1,6 +1,6 @@
 /** Everything that can be done, once: menus, buttons, keys and the palette all take it from here. */
-import type { ActiveFault, MemberView } from "../core/lab/contract/state.ts";
-import { linkFaultKinds, linkFaults } from "../core/lab/contract/link-faults/index.ts";
+import type { ActiveFault, MemberView } from "../core/contract/state.ts";
+import { linkFaultKinds, linkFaults } from "../core/contract/link-faults/index.ts";
 import { act, offlineOr } from "./act.ts";
 import { printableKey } from "./derive/bytes.ts";
 import { sidesOf } from "./derive/partition.ts";

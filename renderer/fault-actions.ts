@@ -1,6 +1,6 @@
 /** The faults of one member that are not of its process or its links: its disk, its files, its clock, its certificate. */
-import { type DiskFaultKind, type FileFaultKind, hostFaultKinds, hostFaults, type HostFaultKind } from "../core/lab/contract/host-faults/index.ts";
-import type { MemberView } from "../core/lab/contract/state.ts";
+import { type DiskFaultKind, type FileFaultKind, hostFaultKinds, hostFaults, type HostFaultKind } from "../core/contract/host-faults/index.ts";
+import type { MemberView } from "../core/contract/state.ts";
 import { act, offlineOr } from "./act.ts";
 import { lab, screen } from "./state/app.ts";
 import type { Action } from "./state/screen.svelte.ts";

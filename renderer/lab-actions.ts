@@ -1,5 +1,5 @@
 /** What can be done with labs, for the menu at the lab's name and for the palette. */
-import { isPassingLab, type LabSummary } from "../core/lab/contract/labs.ts";
+import { isPassingLab, type LabSummary } from "../core/contract/labs.ts";
 import { lab, labs, screen } from "./state/app.ts";
 import type { Action, LabsPage } from "./state/screen.svelte.ts";
 import { text } from "./text/index.ts";

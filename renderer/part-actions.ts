@@ -1,5 +1,5 @@
 /** What can be done to the parts of a control plane on one host: stopped, started, given a wrong setting. */
-import { isPart, PART_WORDS } from "../core/lab/contract/parts.ts";
+import { isPart, PART_WORDS } from "../core/contract/parts.ts";
 import { act, offlineOr } from "./act.ts";
 import { lab } from "./state/app.ts";
 import type { Action } from "./state/screen.svelte.ts";

@@ -42,7 +42,7 @@ const TOOL_RARE = ["node:crypto", "node:fs/promises", "node:http", "node:os", "n
 /** just-bash is kept apart: it is large, and few commands need it. */
 const SHELL_LIBRARY = "just-bash";
 /** No scripts of a launcher: node starts each from its file. */
-const THREADS = ["core/etcd/server/password-thread.mjs", "core/programs/jq/jq-thread.mjs"];
+const THREADS = ["core/etcd/server/password-thread.mjs", "core/userland/tools/jq/jq-thread.mjs"];
 const JQ = "jq.wasm";
 
 const PROGRAMS = {

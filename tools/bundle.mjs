@@ -17,7 +17,7 @@ export const common = { alias, bundle: true, platform: "node", target: "node20",
  * @param {import("esbuild").BuildOptions} entries with `outfile` or `outdir` in the project's folder, from which sources are named
  * @param {{ external?: readonly string[], rare?: readonly string[], maps?: boolean }} options `rare`: modules to load when they are first used
  * @returns {Promise<{ scripts: { name: string, text: string, map?: string }[], files: string[] }>} with maps by which
- *   core/ground/platform/node/source-stack.ts finds places of the source, and the files that are in the scripts
+ *   core/base/platform/node/source-stack.ts finds places of the source, and the files that are in the scripts
  */
 export async function bundleScripts(entries, { external = [], rare = [], maps = true } = {}) {
   const { outputFiles, metafile } = await build({

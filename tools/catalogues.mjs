@@ -10,11 +10,11 @@ const project = fileURLToPath(new URL("..", import.meta.url));
 
 /** What a file exports that is a part, and the file's name where a part is a folder. `asNamed`: its name is not made one of a variable. */
 const CATALOGUES = [
-  { folder: "core/hosts/shell/commands", part: "commands", inFolder: "index.ts" },
+  { folder: "core/userland/commands", part: "commands", inFolder: "index.ts" },
   { folder: "core/drills/checks/kinds", part: "kind" },
   { folder: "core/kubernetes/schema/table", part: "apis" },
-  { folder: "core/lab/contract/link-faults", part: "fault" },
-  { folder: "core/lab/contract/host-faults", part: "fault", asNamed: true },
+  { folder: "core/contract/link-faults", part: "fault" },
+  { folder: "core/contract/host-faults", part: "fault", asNamed: true },
   { folder: "core/lab/faults/damage", part: "damage", asNamed: true },
   { folder: "renderer/views", part: "view", inFolder: "view.ts" },
 ];

@@ -36,7 +36,7 @@ const SMALL_HEAP = ["--heap-growing-percent=20", "--max-semi-space-size=8"];
  * @param {readonly string[]} [options.parts] modules that are scripts of their own in ../lib
  * @param {boolean} [options.signals] SIGINT and SIGTERM are noted from the first line on: a program with an end of its own (core/programs/node-io.ts)
  *   finds those that came while it was loaded in globalThis[Symbol.for("quorum-lab.signals")]
- * @param {boolean} [options.ownAuthorities] it names the authorities of every TLS connection itself (core/ground/tls/authorities.ts): node's are not loaded
+ * @param {boolean} [options.ownAuthorities] it names the authorities of every TLS connection itself (core/base/tls/authorities.ts): node's are not loaded
  * @param {boolean} [options.server] it runs for long, and starts no other program
  * @param {boolean} [options.tool] it runs for a moment, beside the members that it asks
  * @param {boolean} [options.frugal] many of it run side by side, with small heaps

@@ -7,7 +7,7 @@ const PACKAGE_FOLDER = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/;
 const LINE = "-".repeat(80);
 
 /** What a package holds of others, and does not name. */
-const HELD = { "jq-wasm": "core/programs/jq/LICENCES.txt" };
+const HELD = { "jq-wasm": "core/userland/tools/jq/LICENCES.txt" };
 
 function licenceOf(folder) {
   const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));

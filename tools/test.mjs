@@ -147,7 +147,7 @@ const staticChecks = [
 ];
 
 /** Unit tests of what is not in `core`, and of its decoders with whatever comes. */
-const farUnits = ["electron/", "test/house/", "test/fuzz"];
+const farUnits = ["electron/", "test/repository/", "test/fuzz"];
 
 /** Two of each scene. By number and not by time: a slow machine would hardly get beyond those that once failed. */
 const FRESH_SEEDS = "50";

@@ -1,8 +1,8 @@
 /** The package's API for tests of other people's programs: a lab without a window. */
 import { rmSync } from "node:fs";
-import { nodeClock } from "../ground/platform/node/clock.ts";
+import { nodeClock } from "../base/platform/node/clock.ts";
 import { createLab, PLAIN_SHAPE, spawnNodeMember } from "../lab/index.ts";
-import { etcdProgram } from "../programs/quorum-lab/folders.ts";
+import { etcdProgram } from "../cli/folders.ts";
 import type { StartCluster } from "./contract.ts";
 import { clusterFolder } from "./cluster-folder.ts";
 import { LabCluster } from "./lab-cluster.ts";

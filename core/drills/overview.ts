@@ -1,6 +1,6 @@
 /** A teacher's overview of the records of many learners. The records come from other people, so their text stays text in every format. */
 import { best, type Progress } from "./progress.ts";
-import type { OverviewFormat } from "../lab/contract/drills.ts";
+import type { OverviewFormat } from "../contract/drills.ts";
 import { escapeHtml, htmlPage } from "./run/html.ts";
 
 const TITLE = "Drills: an overview";

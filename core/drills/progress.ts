@@ -1,9 +1,9 @@
 /** What a learner has done so far, in one file of the user's data directory. */
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { decodeText } from "../ground/platform/decode-text.ts";
-import { lockFileNow } from "../ground/platform/node/file-lock.ts";
-import { laterFormat } from "../lab/contract/later-format.ts";
+import { decodeText } from "../base/platform/decode-text.ts";
+import { lockFileNow } from "../base/platform/node/file-lock.ts";
+import { laterFormat } from "../contract/later-format.ts";
 import type { Report } from "./run/report.ts";
 
 export interface Attempt {

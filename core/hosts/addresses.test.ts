@@ -1,6 +1,6 @@
 import { createServer } from "node:net";
 import { describe, expect, it } from "vitest";
-import { fold, FOLDED_PORTS } from "../ground/platform/folded-addresses.ts";
+import { fold, FOLDED_PORTS } from "../base/platform/folded-addresses.ts";
 import { hostAddressBook } from "../programs/host-address-book.ts";
 import { hostAddresses, planAddresses } from "./addresses.ts";
 

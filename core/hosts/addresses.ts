@@ -5,8 +5,8 @@
  * there is a third form: all hosts share 127.0.0.1, and their files name ports of their own.
  */
 import { createServer, type Server } from "node:net";
-import { fold, FOLDED_PORTS } from "../ground/platform/folded-addresses.ts";
-import type { HostAddresses } from "../ground/probe/channel.ts";
+import { fold, FOLDED_PORTS } from "../base/platform/folded-addresses.ts";
+import type { HostAddresses } from "../base/probe/channel.ts";
 
 const CLIENT_PORT = 2379;
 const PEER_PORT = 2380;

@@ -6,13 +6,13 @@
 import { createPrivateKey, randomBytes, X509Certificate } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFile } from "../ground/platform/node/replace-file.ts";
-import { unlessInTheWay } from "../ground/platform/node/in-the-way.ts";
-import { Authority, validity } from "../ground/tls/authority.ts";
-import { datedCopy } from "../ground/tls/dated-copy.ts";
-import { signerOf } from "../ground/tls/signed.ts";
+import { replaceFile } from "../base/platform/node/replace-file.ts";
+import { unlessInTheWay } from "../base/platform/node/in-the-way.ts";
+import { Authority, validity } from "../base/tls/authority.ts";
+import { datedCopy } from "../base/tls/dated-copy.ts";
+import { signerOf } from "../base/tls/signed.ts";
 import { AUTHORITY_DAYS, HOST_DAYS } from "./member/lab-pki.ts";
-import type { HostFiles, JournalDesk } from "./shell/world.ts";
+import type { HostFiles, JournalDesk } from "../userland/world.ts";
 
 const SOON_MS = 30 * 86_400_000;
 /** In the lab's folder, without .crt and .key. */

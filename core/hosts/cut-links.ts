@@ -2,7 +2,7 @@
  * What a cut link does to a host's kubelet, scheduler, controller manager and load balancer. Members see to their peers themselves, and
  * the terminal is never cut off: it is how people look at what they have broken.
  */
-import type { Address, AddressBook, Connection } from "../ground/platform/address-book.ts";
+import type { Address, AddressBook, Connection } from "../base/platform/address-book.ts";
 
 export class CutLinks {
   private unreachable: ReadonlySet<string> = new Set();

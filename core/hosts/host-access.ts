@@ -1,8 +1,8 @@
 /** How clients reach a host's member: its URL, and the files that its own configuration names for TLS. */
 import { dirname } from "node:path/posix";
-import { statAt } from "../ground/platform/node/in-the-way.ts";
-import { TlsDialer } from "../ground/tls/tls-dial.ts";
-import { noTls } from "../ground/tls/tls-info.ts";
+import { statAt } from "../base/platform/node/in-the-way.ts";
+import { TlsDialer } from "../base/tls/tls-dial.ts";
+import { noTls } from "../base/tls/tls-info.ts";
 import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import { clientUrlOf } from "./member/member-files.ts";

@@ -1,9 +1,9 @@
 /** A channel to whatever member runs on a host, however its clients are let in just now: plaintext today, TLS after a restart. */
 import { type CallOptions, type ChannelOptions, type ClientStream, connect, ConnectionError, type MemberChannel } from "../etcd/client/index.ts";
-import type { AddressBook } from "../ground/platform/address-book.ts";
-import { statAt } from "../ground/platform/node/in-the-way.ts";
-import type { MethodInfo } from "../ground/proto/wire.ts";
-import { TlsError } from "../ground/tls/tls-info.ts";
+import type { AddressBook } from "../base/platform/address-book.ts";
+import { statAt } from "../base/platform/node/in-the-way.ts";
+import type { MethodInfo } from "../base/proto/wire.ts";
+import { TlsError } from "../base/tls/tls-info.ts";
 import { type ClientAccess, dialerOf } from "./host-access.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import type { HostClock } from "./host-clock.ts";

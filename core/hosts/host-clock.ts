@@ -2,9 +2,9 @@
  * A host's time of day, which `fault skew-clock` moves. Certificates and tokens are issued and validated by it. Timers, leases, logs and the
  * timestamps of objects keep the true time, so that a skew leaves nothing behind but what was issued under it.
  */
-import type { Clock } from "../ground/platform/clock.ts";
-import { CLOCK_SKEW } from "../ground/platform/node/process-time.ts";
-import type { ClockWord } from "../ground/probe/channel.ts";
+import type { Clock } from "../base/platform/clock.ts";
+import { CLOCK_SKEW } from "../base/platform/node/process-time.ts";
+import type { ClockWord } from "../base/probe/channel.ts";
 import type { MemberProcess, MemberSpawn, SpawnMember } from "./member/member-process.ts";
 
 export class HostClock {

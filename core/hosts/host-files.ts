@@ -2,19 +2,19 @@
 import { dirname } from "node:path";
 import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
-import { programFile } from "./shell/web/releases.ts";
+import { programFile } from "../userland/web/releases.ts";
 import { UnitFolder } from "./units/unit-folder.ts";
 import { furnishPackages } from "./kubelet/kubelet-files.ts";
 import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
-import type { Flavour } from "../lab/contract/labs.ts";
+import type { Flavour } from "../contract/labs.ts";
 import { clientUrlOf, CONFIG_FILE, etcdConfig, etcdUnit, type MemberPlan, PROFILE_FILE, profile } from "./member/member-files.ts";
-import { asUuid, idOf } from "./shell/kernel/machine.ts";
+import { asUuid, idOf } from "../userland/kernel/machine.ts";
 import { PKI } from "./member/lab-pki.ts";
-import { FIRST_ACCOUNTS } from "./shell/accounts.ts";
-import { replaceFile } from "../ground/platform/node/replace-file.ts";
-import { CONFIG_PATH, DEFAULT_CONFIG } from "../programs/openssl/config.ts";
-import { chmodSync, existsSync, mkdirSync } from "../ground/platform/rights/fs.ts";
-import { unlessInTheWay } from "../ground/platform/node/in-the-way.ts";
+import { FIRST_ACCOUNTS } from "../userland/accounts.ts";
+import { replaceFile } from "../base/platform/node/replace-file.ts";
+import { CONFIG_PATH, DEFAULT_CONFIG } from "../userland/tools/openssl/config.ts";
+import { chmodSync, existsSync, mkdirSync } from "../base/platform/permissions/fs.ts";
+import { unlessInTheWay } from "../base/platform/node/in-the-way.ts";
 
 export const UNIT_FOLDER = "/etc/systemd/system";
 const ETCD_UNIT = `${UNIT_FOLDER}/etcd.service`;

@@ -1,6 +1,6 @@
 /** Which faults cannot be made on a host now, and why: by the system, by the program that runs there, by the state that it is in. */
-import { hostFaultKinds, hostFaults } from "../lab/contract/host-faults/index.ts";
-import type { ImpossibleFaults } from "../lab/contract/state.ts";
+import { hostFaultKinds, hostFaults } from "../contract/host-faults/index.ts";
+import type { ImpossibleFaults } from "../contract/state.ts";
 
 export interface FaultCircumstances {
   readonly platform: NodeJS.Platform;

@@ -1,6 +1,6 @@
 /** Lines of a member's log (zap's JSON, as etcd writes it) taken apart: time, level, words, the rest. */
-import type { JournalLine } from "./shell/world.ts";
-import type { LogLevel, LogLineView } from "../lab/contract/member-page.ts";
+import type { JournalLine } from "../userland/world.ts";
+import type { LogLevel, LogLineView } from "../contract/member-page.ts";
 
 const LEVELS: ReadonlySet<string> = new Set<LogLevel>(["debug", "info", "warn", "error", "fatal"]);
 const DETAIL_CHARS_MAX = 2000;

@@ -1,11 +1,11 @@
 /** What runs when a unit, a container or a shell of a host names a program: a process of the machine, or a part of the lab's own. */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Clock } from "../ground/platform/clock.ts";
-import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../ground/platform/kubernetes-versions.ts";
-import { asUser, ROOT } from "../ground/platform/rights/user.ts";
-import { type ApiserverWord, PARTS_APART } from "../ground/probe/apiserver-channel.ts";
-import type { HostAddresses } from "../ground/probe/channel.ts";
+import type { Clock } from "../base/platform/clock.ts";
+import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../base/platform/kubernetes-versions.ts";
+import { asUser, ROOT } from "../base/platform/permissions/user.ts";
+import { type ApiserverWord, PARTS_APART } from "../base/probe/apiserver-channel.ts";
+import type { HostAddresses } from "../base/probe/channel.ts";
 import type { ProgramIo } from "../programs/program.ts";
 import type { ApiserverService } from "./apiserver/apiserver-service.ts";
 import type { HostApiservers } from "./apiserver/host-apiservers.ts";
@@ -17,7 +17,7 @@ import { KUBELET_PORT } from "./kubelet/kubelet-server.ts";
 import { PretendedProcess } from "./kubelet/pretended-process.ts";
 import { toJournal } from "./member/etcd-service.ts";
 import type { SpawnMember } from "./member/member-process.ts";
-import type { HostFiles, ShellHost } from "./shell/world.ts";
+import type { HostFiles, ShellHost } from "../userland/world.ts";
 import type { HostScripts } from "./units/host-scripts.ts";
 import type { RunningService, StartedAs } from "./units/service-runner.ts";
 import type { HostClock } from "./host-clock.ts";

@@ -4,9 +4,9 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Clock } from "../ground/platform/clock.ts";
-import { nodeClock } from "../ground/platform/node/clock.ts";
-import type { LabShape } from "./contract/labs.ts";
+import type { Clock } from "../base/platform/clock.ts";
+import { nodeClock } from "../base/platform/node/clock.ts";
+import type { LabShape } from "../contract/labs.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 import { killedAt } from "./testing/killed-at.ts";

@@ -1,9 +1,9 @@
 /** What a window may ask of a lab. Arguments were checked at the border. */
-import { CommandError } from "./contract/host.ts";
-import type { CommandName, Commands } from "./contract/protocol.ts";
-import type { DrillCommands } from "./contract/drills.ts";
-import type { LabsCommands } from "./contract/labs.ts";
-import { UnitError } from "../hosts/shell/world.ts";
+import { CommandError } from "../contract/host.ts";
+import type { CommandName, Commands } from "../contract/protocol.ts";
+import type { DrillCommands } from "../contract/drills.ts";
+import type { LabsCommands } from "../contract/labs.ts";
+import { UnitError } from "../userland/world.ts";
 import type { DataDir } from "./disk/data-dir.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
 import type { Mail } from "./faults/mail.ts";
@@ -11,9 +11,9 @@ import type { Keys } from "./keys/keys.ts";
 import type { LabTerminals } from "./lab-terminals.ts";
 import { configurationOf } from "./member-page/configuration.ts";
 import type { MemberLogs } from "./member-page/member-logs.ts";
-import type { Lookouts } from "./observed/lookouts.ts";
-import type { Observation } from "./observed/observation.ts";
-import type { LabHosts } from "./opening/lab-hosts.ts";
+import type { Lookouts } from "./observation/lookouts.ts";
+import type { Observation } from "./observation/observation.ts";
+import type { LabHosts } from "./startup/lab-hosts.ts";
 import type { PastKeys } from "./recording/past-keys.ts";
 import { certificateMap } from "./registry/certificate-map.ts";
 import type { Registry } from "./registry/registry.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { expect, it } from "vitest";
-import type { MessageRecord, ProbeRecord, StateRecord } from "../ground/probe/records.ts";
+import type { MessageRecord, ProbeRecord, StateRecord } from "../base/probe/records.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { type FakeMember, fakeMembers } from "./testing/fake-members.ts";
 import { ManualClock } from "./testing/manual-clock.ts";

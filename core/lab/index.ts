@@ -1,6 +1,6 @@
 /** The lab, for whoever carries it: the command line program, Electron's main process, tests. */
 export { createLab, Lab } from "./lab.ts";
-export type { LabOptions } from "./opening/lab-options.ts";
+export type { LabOptions } from "./startup/lab-options.ts";
 export type { PublishedPort } from "./published-ports.ts";
 export { openRecordingFile } from "./recording/recording-host.ts";
 export { LabFolderError } from "./library/lab-file.ts";
@@ -9,4 +9,4 @@ export { kindOfFile } from "./library/handed-file.ts";
 export { LabDesk } from "./library/desk.ts";
 export type { DrillsDoor, DrillsHost, MakeDrillsHost } from "./library/drills-host.ts";
 export { type MemberProcess, type MemberSpawn, type SpawnMember, spawnNodeMember } from "../hosts/member/member-process.ts";
-export { PLAIN_SHAPE } from "./contract/labs.ts";
+export { PLAIN_SHAPE } from "../contract/labs.ts";

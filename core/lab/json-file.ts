@@ -1,7 +1,7 @@
 /** The JSON files of a lab, which a person may have saved with an editor that writes a byte order mark. */
 import { existsSync, readFileSync } from "node:fs";
-import { decodeText } from "../ground/platform/decode-text.ts";
-import { CommandError } from "./contract/host.ts";
+import { decodeText } from "../base/platform/decode-text.ts";
+import { CommandError } from "../contract/host.ts";
 import { LabFolderError } from "./library/lab-file.ts";
 
 /**

@@ -3,9 +3,9 @@ import { existsSync, lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync }
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { nodeClock } from "../ground/platform/node/clock.ts";
+import { nodeClock } from "../base/platform/node/clock.ts";
 import { blockOf } from "../hosts/addresses.ts";
-import type { LabShape } from "./contract/labs.ts";
+import type { LabShape } from "../contract/labs.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { readLabFile } from "./library/lab-file.ts";
 import { LabCatalogue } from "./library/catalogue.ts";

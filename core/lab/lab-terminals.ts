@@ -1,11 +1,11 @@
 /** The terminals of a lab's windows: shell sessions by id, and the newest output of each for a window that comes back. */
-import { History } from "../hosts/shell/editor/history.ts";
-import { TerminalSession } from "../hosts/shell/terminal-session.ts";
+import { History } from "../userland/line-editor/history.ts";
+import { TerminalSession } from "../userland/terminal-session.ts";
 import type { LabHostMachine } from "../hosts/lab-host.ts";
-import type { ShellWorld } from "../hosts/shell/world.ts";
-import type { ChangeFeed } from "./observed/change-feed.ts";
-import { CommandError } from "./contract/host.ts";
-import { TERMINAL_REPLAY_BYTES } from "./contract/protocol.ts";
+import type { ShellWorld } from "../userland/world.ts";
+import type { ChangeFeed } from "./observation/change-feed.ts";
+import { CommandError } from "../contract/host.ts";
+import { TERMINAL_REPLAY_BYTES } from "../contract/protocol.ts";
 
 const TERMINALS_MAX = 32;
 

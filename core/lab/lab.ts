@@ -2,19 +2,19 @@
  * A lab: hosts with a member each, faults, telemetry, keys and terminals, as one thing that a window or a script uses. It
  * owns a folder, which can be opened again later, and every process it starts ends with it. `opening` puts it together.
  */
-import type { Clock } from "../ground/platform/clock.ts";
+import type { Clock } from "../base/platform/clock.ts";
 import type { LabHostMachine } from "../hosts/lab-host.ts";
-import type { ShellWorld } from "../hosts/shell/world.ts";
+import type { ShellWorld } from "../userland/world.ts";
 import { executeCommand } from "./commands.ts";
-import type { ChangesFrame, LabHost } from "./contract/host.ts";
-import type { CommandName } from "./contract/protocol.ts";
-import type { LabState } from "./contract/state.ts";
+import type { ChangesFrame, LabHost } from "../contract/host.ts";
+import type { CommandName } from "../contract/protocol.ts";
+import type { LabState } from "../contract/state.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
 import type { Keys } from "./keys/keys.ts";
-import type { Observation } from "./observed/observation.ts";
-import { LabFolder } from "./opening/lab-folder.ts";
-import type { LabOptions } from "./opening/lab-options.ts";
-import { assemble, type LabParts } from "./opening/lab-parts.ts";
+import type { Observation } from "./observation/observation.ts";
+import { LabFolder } from "./startup/lab-folder.ts";
+import type { LabOptions } from "./startup/lab-options.ts";
+import { assemble, type LabParts } from "./startup/lab-parts.ts";
 import { type PublishedPort, PublishedPorts } from "./published-ports.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
 

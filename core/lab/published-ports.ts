@@ -3,7 +3,7 @@
  * What comes in there is passed on as it is, so that programs on other machines talk to the member itself.
  */
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
-import type { Address } from "../ground/platform/address-book.ts";
+import type { Address } from "../base/platform/address-book.ts";
 
 export interface PublishedPort {
   /** an address of this machine; undefined: all of them */

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { type Ran, runLines, smallWorld, type SmallWorld } from "../hosts/shell/testing/small-world.ts";
+import { type Ran, runLines, smallWorld, type SmallWorld } from "../userland/testing/small-world.ts";
 import { HostScripts } from "../hosts/units/host-scripts.ts";
 import { HostTree } from "../hosts/files/host-tree.ts";
 import { Journal } from "../hosts/units/journal.ts";

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { nodeClock } from "../ground/platform/node/clock.ts";
-import { statSync } from "../ground/platform/rights/fs.ts";
+import { nodeClock } from "../base/platform/node/clock.ts";
+import { statSync } from "../base/platform/permissions/fs.ts";
 import { FileFaults } from "./faults/file-faults.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";

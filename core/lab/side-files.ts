@@ -4,14 +4,14 @@
  */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { REGISTER_FILE, REGISTER_VERSION } from "../ground/platform/node/address-register.ts";
-import { OWNERS_VERSION } from "../ground/platform/rights/owners.ts";
+import { REGISTER_FILE, REGISTER_VERSION } from "../base/platform/node/address-register.ts";
+import { OWNERS_VERSION } from "../base/platform/permissions/owners.ts";
 import { JOURNAL_VERSION } from "../hosts/units/journal.ts";
-import { laterFormat } from "./contract/later-format.ts";
+import { laterFormat } from "../contract/later-format.ts";
 import { readAt } from "./disk/weak-spots.ts";
 import { FAULTS_FILE, FAULTS_VERSION } from "./faults/undo-records.ts";
 import { LabFolderError } from "./library/lab-file.ts";
-import { STATE_FILE, STATE_VERSION } from "./opening/state-file.ts";
+import { STATE_FILE, STATE_VERSION } from "./startup/state-file.ts";
 
 /** The version is the first field, so that it can be read whatever a later format puts behind it. */
 const HEAD = /^[\s[]*\{\s*"version":\s*(\d+)/;

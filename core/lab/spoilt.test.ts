@@ -3,11 +3,11 @@ import { cpSync, lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlink
 import { tmpdir } from "node:os";
 import { basename, join, relative, sep } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { nodeClock } from "../ground/platform/node/clock.ts";
+import { nodeClock } from "../base/platform/node/clock.ts";
 import { blockOf } from "../hosts/addresses.ts";
-import { runScript } from "../hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../hosts/shell/terminal.ts";
-import type { LabShape } from "./contract/labs.ts";
+import { runScript } from "../userland/script-runner.ts";
+import { CapturingTerminal } from "../userland/terminal.ts";
+import type { LabShape } from "../contract/labs.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { readLabFile, writeLabFile } from "./library/lab-file.ts";
 import { fakeMembers } from "./testing/fake-members.ts";

@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { nodeClock } from "../ground/platform/node/clock.ts";
-import { runScript } from "../hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../hosts/shell/terminal.ts";
-import type { LabShape } from "./contract/labs.ts";
+import { nodeClock } from "../base/platform/node/clock.ts";
+import { runScript } from "../userland/script-runner.ts";
+import { CapturingTerminal } from "../userland/terminal.ts";
+import type { LabShape } from "../contract/labs.ts";
 import { createLab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 

@@ -1,6 +1,6 @@
 /** The YAML of `etcd --config-file` as Go reads it (sigs.k8s.io/yaml, which is YAML 1.1): for etcd, and for a lab, which reads the file before it. */
 import { isScalar, parseAllDocuments, Scalar, visit } from "yaml";
-import { yamlValue } from "../ground/platform/yaml-value.ts";
+import { yamlValue } from "../base/platform/yaml-value.ts";
 
 /** Settings whose values people make up. etcd refuses `name: no` as a boolean; files that our members took stay good. */
 const TEXTS = /^(name|proxy|.*-(dir|file|id|name|password|token|user))$/;

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { HostAddressBook } from "../ground/platform/address-book.ts";
-import { fold } from "../ground/platform/folded-addresses.ts";
+import type { HostAddressBook } from "../base/platform/address-book.ts";
+import { fold } from "../base/platform/folded-addresses.ts";
 import { hostAddressBook } from "./host-address-book.ts";
 
 let folder: string;

@@ -1,10 +1,10 @@
 /** The address book of a lab's host, for the lab itself and for programs that it starts there: those find it in their environment. */
-import type { Address, HostAddressBook } from "../ground/platform/address-book.ts";
-import { plainAddressBook } from "../ground/platform/address-book.ts";
-import { fold } from "../ground/platform/folded-addresses.ts";
-import { isEverywhere } from "../ground/platform/listening.ts";
-import { HOST_ADDRESSES, type HostAddresses } from "../ground/probe/channel.ts";
-import { AddressRegister } from "../ground/platform/node/address-register.ts";
+import type { Address, HostAddressBook } from "../base/platform/address-book.ts";
+import { plainAddressBook } from "../base/platform/address-book.ts";
+import { fold } from "../base/platform/folded-addresses.ts";
+import { isEverywhere } from "../base/platform/listening.ts";
+import { HOST_ADDRESSES, type HostAddresses } from "../base/probe/channel.ts";
+import { AddressRegister } from "../base/platform/node/address-register.ts";
 import { HostNames } from "./host-names.ts";
 import { hostStoredAddresses } from "./host-stored-addresses.ts";
 

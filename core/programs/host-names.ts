@@ -1,8 +1,8 @@
 /** Names on a host of a lab: those that the lab gives, and those that people have written into /etc/hosts. */
 import { isIP } from "node:net";
-import type { LabNames } from "../ground/platform/address-book.ts";
-import { followLinks, placesBelow } from "../ground/platform/node/follow-links.ts";
-import type { HostAddresses } from "../ground/probe/channel.ts";
+import type { LabNames } from "../base/platform/address-book.ts";
+import { followLinks, placesBelow } from "../base/platform/node/follow-links.ts";
+import type { HostAddresses } from "../base/probe/channel.ts";
 import { type HostsLine, lineOf, readHostsFile } from "./hosts-file.ts";
 
 const linesBelow = (root: string): HostsLine[] => readHostsFile({ real: (name) => followLinks(name, "/", placesBelow(root)) });

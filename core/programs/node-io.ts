@@ -3,8 +3,8 @@ import { spawn } from "node:child_process";
 import { constants } from "node:os";
 import { resolve } from "node:path";
 import { isatty } from "node:tty";
-import { plainAddressBook } from "../ground/platform/address-book.ts";
-import { nameSources } from "../ground/platform/node/source-stack.ts";
+import { plainAddressBook } from "../base/platform/address-book.ts";
+import { nameSources } from "../base/platform/node/source-stack.ts";
 import type { Program, ProgramIo, ProgramOutput } from "./program.ts";
 
 function output(stream: NodeJS.WriteStream): ProgramOutput {

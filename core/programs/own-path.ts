@@ -1,6 +1,6 @@
 /** A file of a host by its own name: a link is itself there, and not what it leads to. */
 import { join, posix } from "node:path";
-import { storedName } from "../ground/platform/node/file-names.ts";
+import { storedName } from "../base/platform/node/file-names.ts";
 import type { ProgramIo } from "./program.ts";
 
 /** @returns the real path */

@@ -1,6 +1,6 @@
 /** The way out to the lab that started this program as a process of its own. */
-import type { ClockWord, SignalWord } from "../ground/probe/channel.ts";
-import { setProcessSkew } from "../ground/platform/node/process-time.ts";
+import type { ClockWord, SignalWord } from "../base/probe/channel.ts";
+import { setProcessSkew } from "../base/platform/node/process-time.ts";
 
 export interface ParentChannel<Word> {
   send(word: Word): void;

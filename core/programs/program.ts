@@ -3,7 +3,7 @@
  * The same function runs as a program of its own (`dist/bin/etcdctl`) and inside a lab's shell, where the shell supplies
  * streams, paths and the host's address book.
  */
-import type { HostAddressBook } from "../ground/platform/address-book.ts";
+import type { HostAddressBook } from "../base/platform/address-book.ts";
 
 export interface ProgramIo {
   /** without the program's own name */

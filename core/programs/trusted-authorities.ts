@@ -1,6 +1,6 @@
 /** Whom programs of a host trust where nobody names an authority. */
 import type { ProgramIo } from "./program.ts";
-import { existsSync } from "../ground/platform/rights/fs.ts";
+import { existsSync } from "../base/platform/permissions/fs.ts";
 
 export const TRUSTED_AUTHORITIES = "/etc/ssl/certs/ca-certificates.crt";
 

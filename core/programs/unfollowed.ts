@@ -1,8 +1,8 @@
 /** A name itself, where it is a link: `ProgramIo.path` gives what it leads to. */
 import { join, posix } from "node:path";
-import { storedName } from "../ground/platform/node/file-names.ts";
+import { storedName } from "../base/platform/node/file-names.ts";
 import type { ProgramIo } from "./program.ts";
-import { lstatSync } from "../ground/platform/rights/fs.ts";
+import { lstatSync } from "../base/platform/permissions/fs.ts";
 
 /** @returns the real path of `name`, with links followed in its folders alone */
 export function unfollowed(io: Pick<ProgramIo, "cwd" | "path">, name: string): string {

@@ -1,6 +1,6 @@
 /** A program that needs a database which another one has waits for it, as etcd's own do, until somebody interrupts it. */
-import { nodeClock } from "../ground/platform/node/clock.ts";
-import { untilUnlocked, type Waiting } from "../ground/platform/until-unlocked.ts";
+import { nodeClock } from "../base/platform/node/clock.ts";
+import { untilUnlocked, type Waiting } from "../base/platform/until-unlocked.ts";
 import { ExitError } from "./cobra/command.ts";
 import type { ProgramIo } from "./program.ts";
 

@@ -1,5 +1,5 @@
 /** Why a look at a file has found nothing: behind a folder that is closed to the user it may well be there. */
-import { statSync } from "../ground/platform/rights/fs.ts";
+import { statSync } from "../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "./program.ts";
 
 export function whyAbsent(io: Pick<ProgramIo, "path">, name: string): string {

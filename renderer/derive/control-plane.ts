@@ -1,6 +1,6 @@
 /** What is amiss in the control plane above etcd, for the sentence on top: the worst thing, and what still works. */
-import { isPart, type PartName, type PartView } from "../../core/lab/contract/parts.ts";
-import type { ServiceView } from "../../core/lab/contract/state.ts";
+import { isPart, type PartName, type PartView } from "../../core/contract/parts.ts";
+import type { ServiceView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 export interface Trouble {

@@ -1,7 +1,7 @@
 /** What stands at a link or a member for the faults that are on it. */
-import { hostFaults, isHostFault } from "../../core/lab/contract/host-faults/index.ts";
-import { isLinkFault, linkFaults } from "../../core/lab/contract/link-faults/index.ts";
-import type { ActiveFault } from "../../core/lab/contract/state.ts";
+import { hostFaults, isHostFault } from "../../core/contract/host-faults/index.ts";
+import { isLinkFault, linkFaults } from "../../core/contract/link-faults/index.ts";
+import type { ActiveFault } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 export function badgeOf({ kind }: ActiveFault): string {

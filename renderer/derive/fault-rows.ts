@@ -1,5 +1,5 @@
 /** Faults as they are listed: cuts that were made together are one thing to read and one to undo. */
-import type { ActiveFault } from "../../core/lab/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/state.ts";
 
 export interface FaultRow {
   /** the first one, for its kind and its age */

@@ -1,5 +1,5 @@
 /** How a member is drawn: one shape a role, a hollow one when its process does not run. */
-import type { MemberView } from "../../core/lab/contract/state.ts";
+import type { MemberView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 export type MemberShape = "leader" | "follower" | "candidate" | "learner" | "down" | "paused" | "starting" | "bare";

@@ -1,5 +1,5 @@
 /** The lines that stand beside every view: what several members tell in the same words is one of them. The timeline has them all. */
-import type { TimelineEvent } from "../../core/lab/contract/state.ts";
+import type { TimelineEvent } from "../../core/contract/state.ts";
 
 export interface News {
   readonly event: TimelineEvent;

@@ -1,5 +1,5 @@
 /** Who can reach whom, by the cuts in force: the sides of a split cluster, and what a member joins when it is put somewhere. */
-import type { ActiveFault } from "../../core/lab/contract/state.ts";
+import type { ActiveFault } from "../../core/contract/state.ts";
 import type { Point } from "../views/cluster/geometry.ts";
 
 /** So near to somebody who stands apart, one stands with it; px. */

@@ -1,6 +1,6 @@
 /** The one sentence on top: what the cluster can do now, from what was observed and nothing else. */
-import type { DisconnectReason } from "../../core/lab/contract/protocol.ts";
-import type { LabState, MemberView } from "../../core/lab/contract/state.ts";
+import type { DisconnectReason } from "../../core/contract/protocol.ts";
+import type { LabState, MemberView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 import { type Trouble, troubleOf } from "./control-plane.ts";
 import { clock } from "./format.ts";

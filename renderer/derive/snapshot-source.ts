@@ -1,5 +1,5 @@
 /** A snapshot is one member's database as it is, whatever the others have: whose to take, and what to say of another choice. */
-import type { MemberView } from "../../core/lab/contract/state.ts";
+import type { MemberView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 const t = text.snapshots;

@@ -1,6 +1,6 @@
 /** A request's way as it is read: each step with its time since the first, and the longest wait, which says where the time went. */
-import type { Answers } from "../../core/lab/contract/recording.ts";
-import type { RequestWay, WayStep } from "../../core/lab/contract/state.ts";
+import type { Answers } from "../../core/contract/recording.ts";
+import type { RequestWay, WayStep } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 export interface WayRow {

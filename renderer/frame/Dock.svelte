@@ -4,7 +4,7 @@
   import Icon from "../parts/Icon.svelte";
   import Splitter from "../parts/Splitter.svelte";
   import { shapeOf, termClass, wordFor } from "../derive/member-look.ts";
-  import type { MemberView } from "../../core/lab/contract/state.ts";
+  import type { MemberView } from "../../core/contract/state.ts";
   import { lab, preferences, terminals } from "../state/app.ts";
   import { DOCK_MIN } from "./arrangement.ts";
   import PastPane from "../terminal/PastPane.svelte";

@@ -1,6 +1,6 @@
 <!-- Every fault in force, each with its way back. -->
 <script lang="ts">
-  import { isHard } from "../../core/lab/contract/hard-faults.ts";
+  import { isHard } from "../../core/contract/hard-faults.ts";
   import { breakAction, undoFault } from "../actions.ts";
   import { span } from "../derive/format.ts";
   import { badgeOf } from "../derive/fault-marks.ts";

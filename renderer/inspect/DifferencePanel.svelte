@@ -1,6 +1,6 @@
 <!-- One key that differs: both values, line by line. -->
 <script lang="ts">
-  import type { DifferenceRow, SideValue, SnapshotDiff } from "../../core/lab/contract/snapshots.ts";
+  import type { DifferenceRow, SideValue, SnapshotDiff } from "../../core/contract/snapshots.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
   import { lab, screen } from "../state/app.ts";

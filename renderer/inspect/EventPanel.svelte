@@ -1,8 +1,8 @@
 <!-- One event, whole: what it was, what brought it about, and what it brought about. -->
 <script lang="ts">
-  import type { TimelineEvent } from "../../core/lab/contract/state.ts";
+  import type { TimelineEvent } from "../../core/contract/state.ts";
   import { untrack } from "svelte";
-  import { causesOf, effectsOf } from "../../core/lab/contract/causes.ts";
+  import { causesOf, effectsOf } from "../../core/contract/causes.ts";
   import { clockMs, milliseconds } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
   import { lab, screen } from "../state/app.ts";

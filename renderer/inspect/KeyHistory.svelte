@@ -1,6 +1,6 @@
 <!-- A key's life, newest first; a chosen step shows what it changed. -->
 <script lang="ts">
-  import type { KeyRevision } from "../../core/lab/contract/protocol.ts";
+  import type { KeyRevision } from "../../core/contract/protocol.ts";
   import { excerptOf } from "../derive/bytes.ts";
   import { lab } from "../state/app.ts";
   import { text } from "../text/index.ts";

@@ -1,7 +1,7 @@
 <!-- One key: its value as text, JSON or bytes, its facts, and its life by revision with what changed at each step. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
-  import type { Commands, KeyDetail, KeyRevision } from "../../core/lab/contract/protocol.ts";
+  import type { Commands, KeyDetail, KeyRevision } from "../../core/contract/protocol.ts";
   import { prettyJson, printableKey, textOf } from "../derive/bytes.ts";
   import { count, size as sizeOf } from "../derive/format.ts";
   import Icon from "../parts/Icon.svelte";

@@ -1,7 +1,7 @@
 <!-- A member: what it says of itself, what can be done to it, its links in both directions, its services. -->
 <script lang="ts">
-  import { LEADS } from "../../core/lab/contract/parts.ts";
-  import type { MemberView } from "../../core/lab/contract/state.ts";
+  import { LEADS } from "../../core/contract/parts.ts";
+  import type { MemberView } from "../../core/contract/state.ts";
   import { linkActions, memberActions, memberMenu, openMemberPage } from "../actions.ts";
   import { count, milliseconds, size } from "../derive/format.ts";
   import { marksOf } from "../derive/fault-marks.ts";

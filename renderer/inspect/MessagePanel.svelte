@@ -1,6 +1,6 @@
 <!-- One message between two members: what it carried, what became of it and why; and what the two said before and after. -->
 <script lang="ts">
-  import type { MessageMark } from "../../core/lab/contract/state.ts";
+  import type { MessageMark } from "../../core/contract/state.ts";
   import { clockMs, milliseconds, size } from "../derive/format.ts";
   import TermChip from "../parts/TermChip.svelte";
   import { lab, lastMessages, screen } from "../state/app.ts";

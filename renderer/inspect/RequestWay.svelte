@@ -1,6 +1,6 @@
 <!-- How an entry came to be: every step that a member told, when, and where the time went. -->
 <script lang="ts">
-  import type { RequestWay } from "../../core/lab/contract/state.ts";
+  import type { RequestWay } from "../../core/contract/state.ts";
   import { milliseconds } from "../derive/format.ts";
   import { readWay, wayThen } from "../derive/way.ts";
   import { lab } from "../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- One snapshot file: what it says, whether it is sound, what can be done from it. -->
 <script lang="ts">
-  import type { SnapshotSide } from "../../core/lab/contract/snapshots.ts";
+  import type { SnapshotSide } from "../../core/contract/snapshots.ts";
   import { clock, count, size } from "../derive/format.ts";
   import DamageNote from "../parts/DamageNote.svelte";
   import Icon from "../parts/Icon.svelte";

@@ -1,5 +1,5 @@
 /** Commands with answers: numbered, matched, ended when the connection ends or nothing comes. */
-import type { CommandName, Commands, HostFrame, HostLink } from "../../core/lab/contract/protocol.ts";
+import type { CommandName, Commands, HostFrame, HostLink } from "../../core/contract/protocol.ts";
 import { text } from "../text/index.ts";
 
 const TIMEOUT_MS = 30_000;

@@ -1,5 +1,5 @@
 /** The way to the host: what Electron's preload put here, else a WebSocket to the server of this page. */
-import type { HostLink } from "../../core/lab/contract/protocol.ts";
+import type { HostLink } from "../../core/contract/protocol.ts";
 import { webSocketLink } from "./websocket-link.ts";
 
 declare global {

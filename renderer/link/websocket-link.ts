@@ -2,7 +2,7 @@
  * The contract over a WebSocket of the loopback server that served this page. Reconnects by itself, quickly at first; stops
  * only when the server says that this window's token is not of this start.
  */
-import type { DisconnectReason, HostFrame, HostLink, WindowFrame } from "../../core/lab/contract/protocol.ts";
+import type { DisconnectReason, HostFrame, HostLink, WindowFrame } from "../../core/contract/protocol.ts";
 
 const SUBPROTOCOL = "quorum-lab";
 const WRONG_TOKEN = 4401;

@@ -1,8 +1,8 @@
 <!-- How much: of a link's fault, or of a disk's slowness. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { diskFaults } from "../../core/lab/contract/host-faults/index.ts";
-  import { linkFaults } from "../../core/lab/contract/link-faults/index.ts";
+  import { diskFaults } from "../../core/contract/host-faults/index.ts";
+  import { linkFaults } from "../../core/contract/link-faults/index.ts";
   import { act } from "../act.ts";
   import { faultOn } from "../actions.ts";
   import Dialog from "../parts/Dialog.svelte";

@@ -1,8 +1,8 @@
 <!-- One bit of one file: whose, which, where; and what will notice it. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { DataFile } from "../../core/lab/contract/data-dir.ts";
-  import type { FileRegion } from "../../core/lab/contract/file-faults.ts";
+  import type { DataFile } from "../../core/contract/data-dir.ts";
+  import type { FileRegion } from "../../core/contract/file-faults.ts";
   import { act } from "../act.ts";
   import { size } from "../derive/format.ts";
   import Dialog from "../parts/Dialog.svelte";

@@ -1,8 +1,8 @@
 <!-- Saves a part of the last minutes as a file that somebody else can open. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { LeftOut } from "../../core/lab/contract/recording.ts";
-  import { NOTE_CHARS_MAX } from "../../core/lab/contract/recording.ts";
+  import type { LeftOut } from "../../core/contract/recording.ts";
+  import { NOTE_CHARS_MAX } from "../../core/contract/recording.ts";
   import { clock, size, span } from "../derive/format.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Segments from "../parts/Segments.svelte";

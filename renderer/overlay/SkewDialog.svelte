@@ -1,7 +1,7 @@
 <!-- A member's clock put ahead or behind, and what that does and what it does not do. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { SKEW_MS_MAX } from "../../core/lab/contract/state.ts";
+  import { SKEW_MS_MAX } from "../../core/contract/state.ts";
   import { act } from "../act.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Segments from "../parts/Segments.svelte";

@@ -1,6 +1,6 @@
 <!-- What is wrong with a file: the sentence, then where exactly, what should be there and what is. -->
 <script lang="ts">
-  import type { Damage } from "../../core/lab/contract/damage.ts";
+  import type { Damage } from "../../core/contract/damage.ts";
   import { count } from "../derive/format.ts";
   import { text } from "../text/index.ts";
 

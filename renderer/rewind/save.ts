@@ -1,8 +1,8 @@
 /** Makes a file of a part of a recording: the same segments, the first and the last cut to the wanted moments. */
-import { Censor, cutSegment } from "../../core/lab/contract/recording-cut.ts";
-import { segmentText, writeFileParts } from "../../core/lab/contract/recording-file.ts";
-import { pack } from "../../core/lab/contract/recording-pack.ts";
-import type { KeyFacts, LeftOut, RecordingFacts } from "../../core/lab/contract/recording.ts";
+import { Censor, cutSegment } from "../../core/contract/recording-cut.ts";
+import { segmentText, writeFileParts } from "../../core/contract/recording-file.ts";
+import { pack } from "../../core/contract/recording-pack.ts";
+import type { KeyFacts, LeftOut, RecordingFacts } from "../../core/contract/recording.ts";
 import type { RecordingSource } from "./source.ts";
 
 export interface Wanted {

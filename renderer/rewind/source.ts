@@ -1,9 +1,9 @@
 /** Where a recording comes from: the lab whose last minutes it is (or a host that serves a file), or a file opened in this window. */
-import { CommandError } from "../../core/lab/contract/host.ts";
-import { FILE_BYTES_MAX, type OpenedRecording, openRecording, readSegment } from "../../core/lab/contract/recording-file.ts";
-import { pack, readMember, RecordingError, unpack } from "../../core/lab/contract/recording-pack.ts";
-import type { KeyFrame, RecordingSpan, Segment } from "../../core/lab/contract/recording.ts";
-import type { Commands } from "../../core/lab/contract/protocol.ts";
+import { CommandError } from "../../core/contract/host.ts";
+import { FILE_BYTES_MAX, type OpenedRecording, openRecording, readSegment } from "../../core/contract/recording-file.ts";
+import { pack, readMember, RecordingError, unpack } from "../../core/contract/recording-pack.ts";
+import type { KeyFrame, RecordingSpan, Segment } from "../../core/contract/recording.ts";
+import type { Commands } from "../../core/contract/protocol.ts";
 import { bytesOf } from "../derive/bytes.ts";
 import type { KeyQuestion, LabStore } from "../state/lab.svelte.ts";
 import { text } from "../text/index.ts";

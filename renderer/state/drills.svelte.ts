@@ -2,7 +2,7 @@
  * Drills as this window knows them: the catalogue, and the one that runs, followed by asking with the version that is known.
  * Nothing is asked before somebody opens drills or the window shows the lab of one.
  */
-import type { DrillSummary, DrillView, ExamView } from "../../core/lab/contract/drills.ts";
+import type { DrillSummary, DrillView, ExamView } from "../../core/contract/drills.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { LabsStore } from "./labs.svelte.ts";
 import { keep, kept } from "./tab-storage.ts";

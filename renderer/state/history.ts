@@ -2,7 +2,7 @@
  * Who led when, and which faults were in force when: for the strip on top. Told by the timeline up to the moment the window
  * came, from then on by what it saw itself. Pure functions over short lists.
  */
-import type { ActiveFault, LabState, TimelineEvent } from "../../core/lab/contract/state.ts";
+import type { ActiveFault, LabState, TimelineEvent } from "../../core/contract/state.ts";
 import { standingOf } from "../derive/sentence.ts";
 
 /** From `at` on: this term, with a leader or without one. */

@@ -2,7 +2,7 @@
  * The keys of one prefix, page by page in order, kept up to date by what the lab says has changed. Holds summaries only;
  * values are read when a key is shown.
  */
-import type { KeySummary } from "../../core/lab/contract/protocol.ts";
+import type { KeySummary } from "../../core/contract/protocol.ts";
 import { bytesOf, printableKey } from "../derive/bytes.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { Rereading } from "./rereading.ts";

@@ -2,11 +2,11 @@
  * The lab as the window knows it: the snapshot with changes applied, at most once a frame. Things that are events and not
  * state (messages, keys that changed, terminal output) go to listeners at once.
  */
-import type { Change, CommandName, Commands, DisconnectReason, HostFrame, HostLink } from "../../core/lab/contract/protocol.ts";
-import { reduce } from "../../core/lab/contract/reduce.ts";
-import type { Answers, Views } from "../../core/lab/contract/recording.ts";
-import type { LabState, MailView, MemberView, TimelineEvent } from "../../core/lab/contract/state.ts";
-import type { LookTopic } from "../../core/lab/contract/watching.ts";
+import type { Change, CommandName, Commands, DisconnectReason, HostFrame, HostLink } from "../../core/contract/protocol.ts";
+import { reduce } from "../../core/contract/reduce.ts";
+import type { Answers, Views } from "../../core/contract/recording.ts";
+import type { LabState, MailView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
+import type { LookTopic } from "../../core/contract/watching.ts";
 import { faultRows } from "../derive/fault-rows.ts";
 import { sentenceOf, standingOf } from "../derive/sentence.ts";
 import { CommandChannel } from "../link/commands.ts";

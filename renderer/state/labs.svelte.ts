@@ -1,5 +1,5 @@
 /** The library of labs as this window last heard of it, and the way from one lab to another. */
-import type { LabShape, LabSummary, LeftLab } from "../../core/lab/contract/labs.ts";
+import type { LabShape, LabSummary, LeftLab } from "../../core/contract/labs.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { wantLab } from "./which-lab.ts";
 

@@ -1,5 +1,5 @@
 /** The last messages between members, for whoever wants to know what one of them was. */
-import type { MessageMark } from "../../core/lab/contract/state.ts";
+import type { MessageMark } from "../../core/contract/state.ts";
 import type { LabStore } from "./lab.svelte.ts";
 
 const KEPT = 400;

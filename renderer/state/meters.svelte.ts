@@ -1,5 +1,5 @@
 /** The last minutes of one member's own measurements. */
-import { type MeterSample, SAMPLES_MAX } from "../../core/lab/contract/member-page.ts";
+import { type MeterSample, SAMPLES_MAX } from "../../core/contract/member-page.ts";
 import type { LabStore } from "./lab.svelte.ts";
 
 export class MeterStore {

@@ -2,11 +2,11 @@
  * Going back: a moment of a recording in the place of the live lab, moved by hand or played. One segment is held ready, the next
  * is fetched before it is needed; what is on the screen is the state of that moment and nothing of now.
  */
-import type { RecordedChange, RecordingFacts, SegmentSpan } from "../../core/lab/contract/recording.ts";
-import { Replay } from "../../core/lab/contract/replay.ts";
+import type { RecordedChange, RecordingFacts, SegmentSpan } from "../../core/contract/recording.ts";
+import { Replay } from "../../core/contract/replay.ts";
 import { makeRecordingFile, type Wanted } from "../rewind/save.ts";
 import { FileSource, LabSource, type RecordingSource } from "../rewind/source.ts";
-import type { KeyFrame, Segment } from "../../core/lab/contract/recording.ts";
+import type { KeyFrame, Segment } from "../../core/contract/recording.ts";
 import { text } from "../text/index.ts";
 import { axisOf, type Moment, type RecordedAxis } from "./history.ts";
 import type { LabStore } from "./lab.svelte.ts";

@@ -1,10 +1,10 @@
 /** What is on the screen beside the lab itself: the selection, what lies over it (menu, dialog, palette), notices, the time. */
-import type { DiskFaultKind } from "../../core/lab/contract/host-faults/index.ts";
-import type { LinkFaultKind } from "../../core/lab/contract/link-faults/index.ts";
+import type { DiskFaultKind } from "../../core/contract/host-faults/index.ts";
+import type { LinkFaultKind } from "../../core/contract/link-faults/index.ts";
 import { createSubscriber } from "svelte/reactivity";
-import type { LabTemplate } from "../../core/lab/contract/labs.ts";
-import type { DifferenceRow, SnapshotDiff } from "../../core/lab/contract/snapshots.ts";
-import type { LogEntryView, MessageMark, TimelineEvent } from "../../core/lab/contract/state.ts";
+import type { LabTemplate } from "../../core/contract/labs.ts";
+import type { DifferenceRow, SnapshotDiff } from "../../core/contract/snapshots.ts";
+import type { LogEntryView, MessageMark, TimelineEvent } from "../../core/contract/state.ts";
 
 export type Selection =
   | { readonly kind: "member"; readonly host: string }

@@ -1,6 +1,6 @@
 /** The lab's snapshot files as it tells of them, and the comparison that is on the screen. */
-import type { DifferenceKind, DifferenceRow, SnapshotDiff, SnapshotSide, SnapshotView } from "../../core/lab/contract/snapshots.ts";
-import { PART_BYTES } from "../../core/lab/contract/snapshots.ts";
+import type { DifferenceKind, DifferenceRow, SnapshotDiff, SnapshotSide, SnapshotView } from "../../core/contract/snapshots.ts";
+import { PART_BYTES } from "../../core/contract/snapshots.ts";
 import { base64Of } from "../derive/bytes.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { Paged } from "./paged.svelte.ts";

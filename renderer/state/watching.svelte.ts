@@ -1,5 +1,5 @@
 /** Watchers and leases as each member told last, now or at the moment of the past that is on the screen. */
-import type { WatchingView } from "../../core/lab/contract/watching.ts";
+import type { WatchingView } from "../../core/contract/watching.ts";
 import type { LabStore } from "./lab.svelte.ts";
 
 export class WatchingStore {

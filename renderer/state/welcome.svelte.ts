@@ -1,5 +1,5 @@
 /** Whether the first page is open, and where in which tour this window is. The tours themselves are loaded with their pane (`welcome/`). */
-import { isPassingLab } from "../../core/lab/contract/labs.ts";
+import { isPassingLab } from "../../core/contract/labs.ts";
 import type { View } from "../views/index.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";

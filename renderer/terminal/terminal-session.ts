@@ -7,7 +7,7 @@ import { SearchAddon } from "@xterm/addon-search";
 import { Unicode11Addon } from "@xterm/addon-unicode11";
 import { Terminal } from "@xterm/xterm";
 import type { IBufferCell, ILink } from "@xterm/xterm";
-import { inputParts, PASTE_CHARS_MAX } from "../../core/lab/contract/terminal-input.ts";
+import { inputParts, PASTE_CHARS_MAX } from "../../core/contract/terminal-input.ts";
 import type { LabStore } from "../state/lab.svelte.ts";
 import { text } from "../text/index.ts";
 import { onInsertedText } from "./inserted-text.ts";

@@ -1,5 +1,5 @@
 /** What dialogs say. */
-import type { DataFileKind } from "../../core/lab/contract/data-dir.ts";
+import type { DataFileKind } from "../../core/contract/data-dir.ts";
 
 export const dialogsText = {
   palette: { label: "Find or do anything", placeholder: "Find or do anything", nothing: "Nothing is called that.", hint: "Enter does it, Escape closes" },

@@ -1,5 +1,5 @@
 /** The words about drills. Apart from `text`, because the first picture of a cluster needs none of them. */
-import type { DrillLine, DrillService, DrillSummary, SetupStep } from "../../core/lab/contract/drills.ts";
+import type { DrillLine, DrillService, DrillSummary, SetupStep } from "../../core/contract/drills.ts";
 import { count } from "../derive/format.ts";
 import { plural } from "./wording.ts";
 

@@ -1,8 +1,8 @@
 /** What stands around the views, in any of them. */
-import type { FaultKind, MessageMark, ProcessState, Role } from "../../core/lab/contract/state.ts";
-import type { HostFaultKind } from "../../core/lab/contract/host-faults/index.ts";
-import type { LinkFaultKind } from "../../core/lab/contract/link-faults/index.ts";
-import { PART_WORDS, type PartName } from "../../core/lab/contract/parts.ts";
+import type { FaultKind, MessageMark, ProcessState, Role } from "../../core/contract/state.ts";
+import type { HostFaultKind } from "../../core/contract/host-faults/index.ts";
+import type { LinkFaultKind } from "../../core/contract/link-faults/index.ts";
+import { PART_WORDS, type PartName } from "../../core/contract/parts.ts";
 import type { FaultRow } from "../derive/fault-rows.ts";
 import { count, milliseconds } from "../derive/format.ts";
 import { labsText } from "./labs.ts";

@@ -1,5 +1,5 @@
 /** The words of the Kubernetes view. Beside `text`, because they come with the view and not with the window's first picture. */
-import type { EtcdOperation, FollowedRequest, KubeRequest, StoredForm } from "../../core/lab/contract/kubernetes.ts";
+import type { EtcdOperation, FollowedRequest, KubeRequest, StoredForm } from "../../core/contract/kubernetes.ts";
 import { count, milliseconds } from "../derive/format.ts";
 import { plural } from "./wording.ts";
 

@@ -1,5 +1,5 @@
 /** The words about labs: the library, what a lab is made of, and what is done with one. Part of `text`. */
-import type { FlagStyle, Flavour, LabShape, LabSummary, LabTemplate } from "../../core/lab/contract/labs.ts";
+import type { FlagStyle, Flavour, LabShape, LabSummary, LabTemplate } from "../../core/contract/labs.ts";
 import { plural } from "./wording.ts";
 
 export const labsText = {

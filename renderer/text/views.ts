@@ -1,8 +1,8 @@
 /** What the views say, but for those whose words come with them: Kubernetes and drills. */
-import type { TimelineEvent } from "../../core/lab/contract/state.ts";
-import type { DataFileKind, PageKind } from "../../core/lab/contract/data-dir.ts";
-import type { Setting } from "../../core/lab/contract/member-page.ts";
-import type { DifferenceKind, SnapshotView } from "../../core/lab/contract/snapshots.ts";
+import type { TimelineEvent } from "../../core/contract/state.ts";
+import type { DataFileKind, PageKind } from "../../core/contract/data-dir.ts";
+import type { Setting } from "../../core/contract/member-page.ts";
+import type { DifferenceKind, SnapshotView } from "../../core/contract/snapshots.ts";
 import { count, size as sizeOf } from "../derive/format.ts";
 import type { MemberTab } from "../views/members/member-tab.ts";
 import { list, plural } from "./wording.ts";

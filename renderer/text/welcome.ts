@@ -1,5 +1,5 @@
 /** What the first page and its tours say; loaded with them. */
-import type { SnapshotReport } from "../../core/lab/contract/snapshots.ts";
+import type { SnapshotReport } from "../../core/contract/snapshots.ts";
 import { count } from "../derive/format.ts";
 import { plural } from "./wording.ts";
 

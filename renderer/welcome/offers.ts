@@ -1,5 +1,5 @@
 /** What the first page offers, and the ways into a tour and out of it. Each offer gets a new lab: none touches the one that the user has. */
-import { LAB_TEMPLATES } from "../../core/lab/contract/labs.ts";
+import { LAB_TEMPLATES } from "../../core/contract/labs.ts";
 import { focusView } from "../frame/pane-focus.ts";
 import { drills, lab, labs, preferences, rewind, welcome } from "../state/app.ts";
 import type { Progress, TourName } from "../state/welcome.svelte.ts";

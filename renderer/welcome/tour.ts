@@ -1,5 +1,5 @@
 /** What a tour is made of. It waits for what the lab observes, so the window's own buttons and terminals move it on as its button does. */
-import type { LabShape } from "../../core/lab/contract/labs.ts";
+import type { LabShape } from "../../core/contract/labs.ts";
 import type { View } from "../views/index.ts";
 
 export interface Step {

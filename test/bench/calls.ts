@@ -1,5 +1,5 @@
 /** The calls that the generator makes: ready-made messages in which only the key's number changes. */
-import { PutRequest, RangeRequest } from "../../core/ground/proto/gen/etcdserverpb.ts";
+import { PutRequest, RangeRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
 import type { Call } from "./generator.ts";
 
 export const VALUE = Buffer.alloc(128, 0x76);

@@ -6,9 +6,9 @@ import { once } from "node:events";
 import { connect as dial } from "node:net";
 import { Http2Session } from "../../core/etcd/client/http2-session.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import type { Stream } from "../../core/ground/h2/stream.ts";
-import { Deframer } from "../../core/ground/proto/grpc.ts";
-import { WatchCreateRequest, WatchRequest } from "../../core/ground/proto/gen/etcdserverpb.ts";
+import type { Stream } from "../../core/base/h2/stream.ts";
+import { Deframer } from "../../core/base/proto/grpc.ts";
+import { WatchCreateRequest, WatchRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { VALUE } from "./calls.ts";
 import { median } from "./figures.ts";
 

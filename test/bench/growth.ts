@@ -1,6 +1,6 @@
 /** A store that grows as Kubernetes' does: filled with pods in no order, started anew, and listed page by page. */
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { PutRequest, RequestOp } from "../../core/ground/proto/gen/etcdserverpb.ts";
+import { PutRequest, RequestOp } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { type Figures, median } from "./figures.ts";
 import { firstWrite, type Side, withBoth } from "./pair.ts";
 import { residentMegabytes } from "./process-figures.ts";

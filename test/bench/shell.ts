@@ -1,14 +1,14 @@
 /** From Enter to the next prompt: the terminal of a host, and bash with the machine's own tools. Both ask the same member. */
 import { spawn, spawnSync } from "node:child_process";
-import { ShellSession } from "../../core/hosts/shell/shell-session.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { ShellSession } from "../../core/userland/shell-session.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import type { Figures } from "./figures.ts";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
 import { ourEtcd } from "../peers/harness/programs.ts";
 import { hasReal, rival } from "./pair.ts";
 

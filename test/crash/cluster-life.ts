@@ -2,9 +2,9 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { StatusError } from "../../core/ground/proto/errors.ts";
-import { MaintenanceService } from "../../core/ground/proto/gen/etcdserverpb.ts";
-import { seededRandom } from "../../core/ground/platform/random.ts";
+import { StatusError } from "../../core/base/proto/errors.ts";
+import { MaintenanceService } from "../../core/base/proto/gen/etcdserverpb.ts";
+import { seededRandom } from "../../core/base/platform/random.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { keptHashes } from "../peers/harness/kept-hashes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";

@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { Database } from "../../core/etcd/bbolt/database.ts";
 import { problemsOf } from "../../core/etcd/bbolt/check.ts";
-import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
+import { nodeDisk } from "../../core/base/platform/node/disk.ts";
 import { realEtcdctl } from "../peers/harness/programs.ts";
 import { isBuilt, pinnedReleases } from "../peers/real-etcd/releases.ts";
 

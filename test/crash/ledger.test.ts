@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { KeyValue } from "../../core/ground/proto/gen/mvccpb.ts";
+import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 import { Ledger, twinOf } from "./ledger.ts";
 
 const pair = (key: string, value: string, modRevision: number): KeyValue => KeyValue.create({ key: Buffer.from(key), value: Buffer.from(value), modRevision });

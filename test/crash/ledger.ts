@@ -2,7 +2,7 @@
  * The book of what a cluster acknowledged, and what must be found of it later. Each write goes to a key and to its twin in one
  * transaction, so that a transaction that was kept by half shows. One writer alone writes to a key, one write after the other.
  */
-import type { KeyValue } from "../../core/ground/proto/gen/mvccpb.ts";
+import type { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 
 export const PREFIX = "crash/";
 const TWIN = "/twin";

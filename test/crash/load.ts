@@ -1,8 +1,8 @@
 /** Clients that write to a cluster side by side and keep its ledger; between them somebody grants leases and compacts. */
 import { Client, ConnectionError, connect } from "../../core/etcd/client/index.ts";
-import type { Random } from "../../core/ground/platform/random.ts";
-import { StatusError } from "../../core/ground/proto/errors.ts";
-import { DeleteRangeRequest, PutRequest, RequestOp } from "../../core/ground/proto/gen/etcdserverpb.ts";
+import type { Random } from "../../core/base/platform/random.ts";
+import { StatusError } from "../../core/base/proto/errors.ts";
+import { DeleteRangeRequest, PutRequest, RequestOp } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { type Ledger, PREFIX, twinOf } from "./ledger.ts";
 
 const WRITERS = 4;

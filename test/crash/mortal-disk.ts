@@ -1,5 +1,5 @@
 /** The real disk beneath a member that is to die at a certain call: by SIGKILL, so that nothing of the program gets to run after it. */
-import type { Disk, DiskFile } from "../../core/ground/platform/disk.ts";
+import type { Disk, DiskFile } from "../../core/base/platform/disk.ts";
 import { type Operation, pointOf } from "./points.ts";
 
 export interface Death {

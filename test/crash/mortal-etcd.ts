@@ -6,8 +6,8 @@
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { run } from "../../core/programs/etcd/run.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { nodeDisk } from "../../core/base/platform/node/disk.ts";
 import { Wal } from "../../core/etcd/wal/wal.ts";
 import { type Death, MortalDisk } from "./mortal-disk.ts";
 

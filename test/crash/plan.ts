@@ -1,5 +1,5 @@
 /** What happens in a round, as its seed decides. */
-import { type Random, seededRandom } from "../../core/ground/platform/random.ts";
+import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 import type { Death } from "./mortal-disk.ts";
 import { type Occasion, points } from "./points.ts";
 

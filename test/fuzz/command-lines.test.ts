@@ -3,12 +3,12 @@
  * JavaScript, and never with a path of this machine. Ctrl-C ends it. What it leaves behind throws nothing, which vitest would tell.
  */
 import { expect, it } from "vitest";
-import { type Random, seededRandom } from "../../core/ground/platform/random.ts";
-import { builtins } from "../../core/hosts/shell/language/builtins/index.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { ShellSession } from "../../core/hosts/shell/shell-session.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
-import { runLines, type SmallWorld, smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
+import { type Random, seededRandom } from "../../core/base/platform/random.ts";
+import { builtins } from "../../core/userland/shell/builtins/index.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
+import { ShellSession } from "../../core/userland/shell-session.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
+import { runLines, type SmallWorld, smallWorld } from "../../core/userland/testing/small-world.ts";
 import { snippets } from "../shell/corpus/snippets.ts";
 import { CASES, FUZZ_TIMEOUT_MS, SEED } from "./mutate.ts";
 import { foreignLine, refuseConnections, refuseListeners } from "./on-a-host.ts";

@@ -6,12 +6,12 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { type Random, seededRandom } from "../../core/ground/platform/random.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { runScript } from "../../core/hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
-import type { LabShape } from "../../core/lab/contract/labs.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { type Random, seededRandom } from "../../core/base/platform/random.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
+import { runScript } from "../../core/userland/script-runner.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
+import type { LabShape } from "../../core/contract/labs.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { fakeMembers } from "../../core/lab/testing/fake-members.ts";
 import { CASES, SEED } from "./mutate.ts";

@@ -1,11 +1,11 @@
 /** Both ends of the HTTP/2 edge: any bytes are answered, waited with or end the connection; nothing is thrown, no stream is kept for good. */
 import { describe, expect, it } from "vitest";
-import { Connection } from "../../core/ground/h2/connection.ts";
-import { HpackDecoder } from "../../core/ground/h2/hpack-decoder.ts";
-import { HpackEncoder } from "../../core/ground/h2/hpack-encoder.ts";
-import { ConnectionFault, Flag, Frame } from "../../core/ground/h2/protocol.ts";
-import { dataOf, frameOf, headersOf, HELLO, LIMITS, POST, Recorded, settingsOf, uint32 } from "../../core/ground/h2/testing/frames.ts";
-import type { Random } from "../../core/ground/platform/random.ts";
+import { Connection } from "../../core/base/h2/connection.ts";
+import { HpackDecoder } from "../../core/base/h2/hpack-decoder.ts";
+import { HpackEncoder } from "../../core/base/h2/hpack-encoder.ts";
+import { ConnectionFault, Flag, Frame } from "../../core/base/h2/protocol.ts";
+import { dataOf, frameOf, headersOf, HELLO, LIMITS, POST, Recorded, settingsOf, uint32 } from "../../core/base/h2/testing/frames.ts";
+import type { Random } from "../../core/base/platform/random.ts";
 import { fuzz, FUZZ_TIMEOUT_MS } from "./mutate.ts";
 
 const nothing = (): boolean => false;

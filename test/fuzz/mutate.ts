@@ -1,5 +1,5 @@
 /** Random bytes, and valid ones changed at a few places: what the decoders are to take without harm. */
-import { type Random, seededRandom } from "../../core/ground/platform/random.ts";
+import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 
 /** Cases of each target; `FUZZ_CASES=100000` for the long form, `FUZZ_SEED` for other ones. */
 export const CASES = Number(process.env.FUZZ_CASES ?? 2000);

@@ -9,7 +9,7 @@ import { readConfigFile } from "../../core/programs/etcd/sources.ts";
 import { splitWords } from "../../core/programs/etcdctl/commands/arguments.ts";
 import { opFromWords } from "../../core/programs/etcdctl/commands/kv-requests.ts";
 import { parseCompare } from "../../core/programs/etcdctl/commands/txn.ts";
-import { commandsOf, readSource } from "../../core/hosts/shell/language/syntax.ts";
+import { commandsOf, readSource } from "../../core/userland/shell/syntax.ts";
 import { CASES, fuzz, FUZZ_TIMEOUT_MS } from "./mutate.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "fuzz-texts-"));

@@ -6,7 +6,7 @@ import { Readable } from "node:stream";
 import { setTimeout as pause } from "node:timers/promises";
 import { kubectl as ownKubectl } from "../../core/programs/kubectl/index.ts";
 import type { ProgramOutput } from "../../core/programs/program.ts";
-import { plainAddressBook } from "../../core/ground/platform/address-book.ts";
+import { plainAddressBook } from "../../core/base/platform/address-book.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import type { RealKubectl } from "./real-kubectl.ts";
 import { ownProgram, Servers } from "./servers.ts";

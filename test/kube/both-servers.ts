@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { newPrivateKey } from "../../core/ground/tls/authority.ts";
+import { newPrivateKey } from "../../core/base/tls/authority.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import type { Question } from "./questions/question.ts";
 import { ownProgram, Servers } from "./servers.ts";

@@ -2,10 +2,10 @@
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { runScript } from "../../core/hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
+import { runScript } from "../../core/userland/script-runner.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 
 const etcdProgram = process.env["OUR_ETCD"] ?? resolve("dist/bin/etcd");

@@ -2,12 +2,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { causesOf } from "../../core/lab/contract/causes.ts";
-import { LEADS } from "../../core/lab/contract/parts.ts";
+import { causesOf } from "../../core/contract/causes.ts";
+import { LEADS } from "../../core/contract/parts.ts";
 import { certificateMap } from "../../core/lab/registry/certificate-map.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 import { isLoopback, listening } from "../member/harness/listeners.ts";
-import type { Commands } from "../../core/lab/contract/protocol.ts";
+import type { Commands } from "../../core/contract/protocol.ts";
 
 const WAIT = { timeout: 120_000, interval: 300 };
 

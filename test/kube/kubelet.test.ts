@@ -7,10 +7,10 @@ import { isAbsolute, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { withInstalledPrograms } from "../../core/hosts/shell/programs.ts";
-import { runScript } from "../../core/hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { withInstalledPrograms } from "../../core/userland/programs.ts";
+import { runScript } from "../../core/userland/script-runner.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { realKubectls } from "./real-kubectl.ts";
 
 const etcdProgram = process.env["OUR_ETCD"] ?? resolve("dist/bin/etcd");

@@ -7,8 +7,8 @@ import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
 const etcdProgram = process.env["OUR_ETCD"] ?? resolve("dist/bin/etcd");

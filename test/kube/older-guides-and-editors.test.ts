@@ -3,11 +3,11 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { ETCD_RELEASES } from "../../core/ground/platform/etcd-versions.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { withInstalledPrograms } from "../../core/hosts/shell/programs.ts";
-import { runScript } from "../../core/hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { ETCD_RELEASES } from "../../core/base/platform/etcd-versions.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { withInstalledPrograms } from "../../core/userland/programs.ts";
+import { runScript } from "../../core/userland/script-runner.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 
 const etcdProgram = process.env["OUR_ETCD"] ?? resolve("dist/bin/etcd");

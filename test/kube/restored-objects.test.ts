@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { bootstrap } from "../../core/kubernetes/controllers/bootstrap.ts";
 import { Cluster, MIRRORED } from "../../core/kubernetes/controllers/cluster.ts";
 import { InnerDoor } from "../../core/kubernetes/controllers/inner-door.ts";

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Authority, newPrivateKey, validity } from "../../core/ground/tls/authority.ts";
+import { Authority, newPrivateKey, validity } from "../../core/base/tls/authority.ts";
 
 const project = join(import.meta.dirname, "../..");
 

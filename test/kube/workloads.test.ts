@@ -6,14 +6,14 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, type ExpectStatic, it } from "vitest";
-import { plainAddressBook } from "../../core/ground/platform/address-book.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
+import { plainAddressBook } from "../../core/base/platform/address-book.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { KubeClient } from "../../core/kubernetes/client/kube-client.ts";
 import { readAccess } from "../../core/kubernetes/client/kubeconfig.ts";
 import { Cluster } from "../../core/kubernetes/controllers/cluster.ts";
 import { OuterDoor } from "../../core/kubernetes/controllers/outer-door.ts";
-import { PretendedNode } from "../../core/kubernetes/controllers/pretended/node.ts";
-import { PretendedPods } from "../../core/kubernetes/controllers/pretended/pods.ts";
+import { PretendedNode } from "../../core/kubernetes/controllers/simulated/node.ts";
+import { PretendedPods } from "../../core/kubernetes/controllers/simulated/pods.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import { ApiServer } from "./api-server.ts";
 import { isBuilt } from "./empty-hosts.ts";

@@ -1,6 +1,6 @@
 /** The check of linearizability itself: what it takes, what it refuses, and that it agrees with a search that tries every order. */
 import { describe, expect, it } from "vitest";
-import { type Random, seededRandom } from "../../core/ground/platform/random.ts";
+import { type Random, seededRandom } from "../../core/base/platform/random.ts";
 import { check } from "./checker.ts";
 import { History, type Operation } from "./history.ts";
 import { type KeyInput, type KeyOutput, type Value, keyModel, violationsOf } from "./key-model.ts";

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { computeClusterId } from "../../core/etcd/membership/ids.ts";
 import { bootstrapMembers } from "../../core/etcd/membership/initial-cluster.ts";
-import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
-import { Metadata } from "../../core/ground/proto/gen/v2pb.ts";
+import { nodeDisk } from "../../core/base/platform/node/disk.ts";
+import { Metadata } from "../../core/base/proto/gen/v2pb.ts";
 import { Wal } from "../../core/etcd/wal/wal.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 

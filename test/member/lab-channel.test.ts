@@ -1,9 +1,9 @@
 /** The member's one private channel: what it tells its lab, and what the lab does to it. No peer program needed. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { connect } from "../../core/etcd/client/index.ts";
-import { type MemberFaults, noDiskFault, noLinkFault, noMemberFaults } from "../../core/ground/probe/faults.ts";
-import type { StateRecord } from "../../core/ground/probe/records.ts";
-import { KVService, PutRequest } from "../../core/ground/proto/gen/etcdserverpb.ts";
+import { type MemberFaults, noDiskFault, noLinkFault, noMemberFaults } from "../../core/base/probe/faults.ts";
+import type { StateRecord } from "../../core/base/probe/records.ts";
+import { KVService, PutRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { Writer, missingFrom } from "../peers/harness/writer.ts";

@@ -6,10 +6,10 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { LabCatalogue } from "../../core/lab/library/catalogue.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { runScript } from "../../core/hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
+import { runScript } from "../../core/userland/script-runner.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
 
 const etcdProgram = process.env.OUR_ETCD ?? resolve("dist/bin/etcd");
 

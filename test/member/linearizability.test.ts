@@ -8,7 +8,7 @@ import { resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Client, connectAll } from "../../core/etcd/client/index.ts";
-import { seededRandom } from "../../core/ground/platform/random.ts";
+import { seededRandom } from "../../core/base/platform/random.ts";
 import { violationsOf } from "../linearizability/key-model.ts";
 import { keptHashes } from "../peers/harness/kept-hashes.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";

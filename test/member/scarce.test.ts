@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Client, connect as connectClient } from "../../core/etcd/client/index.ts";
-import { MaintenanceService } from "../../core/ground/proto/gen/etcdserverpb.ts";
+import { MaintenanceService } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { ourEtcd } from "../peers/harness/programs.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";

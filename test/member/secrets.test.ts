@@ -9,11 +9,11 @@ import { dialerOf } from "../../core/hosts/host-access.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { LabCatalogue } from "../../core/lab/library/catalogue.ts";
 import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { AuthService } from "../../core/ground/proto/gen/etcdserverpb.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { runScript } from "../../core/hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { AuthService } from "../../core/base/proto/gen/etcdserverpb.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
+import { runScript } from "../../core/userland/script-runner.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
 
 const etcdProgram = process.env.OUR_ETCD ?? resolve("dist/bin/etcd");
 const CONFIG = "/etc/etcd/etcd.conf.yml";

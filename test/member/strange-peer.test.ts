@@ -5,7 +5,7 @@
 import { type Server, type ServerResponse, createServer } from "node:http";
 import { once } from "node:events";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { seededRandom } from "../../core/ground/platform/random.ts";
+import { seededRandom } from "../../core/base/platform/random.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 
 const random = seededRandom(7);

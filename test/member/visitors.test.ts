@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
 
 const etcdProgram = process.env.OUR_ETCD ?? resolve("dist/bin/etcd");
 const CONFIG = "/etc/etcd/etcd.conf.yml";

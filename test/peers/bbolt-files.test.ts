@@ -7,9 +7,9 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { openBackend } from "../../core/etcd/backend/open-backend.ts";
 import { problemsOf } from "../../core/etcd/bbolt/check.ts";
 import { Database } from "../../core/etcd/bbolt/database.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
-import { KeyValue } from "../../core/ground/proto/gen/mvccpb.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { nodeDisk } from "../../core/base/platform/node/disk.ts";
+import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 import { etcdctl, hasEtcd, startEtcd } from "./bbolt-etcd.ts";
 
 const title = "bbolt files and real etcd (needs etcd and etcdctl: apt-get install etcd-server etcd-client)";

@@ -1,5 +1,5 @@
 /** Command lines that a real etcdctl and ours are both given, and what is left of their output without ids and times. */
-import { VERSION_VARIABLE } from "../../core/ground/platform/etcd-versions.ts";
+import { VERSION_VARIABLE } from "../../core/base/platform/etcd-versions.ts";
 import { etcdctl } from "../../core/programs/etcdctl/index.ts";
 import { type ProgramOutcome, runProgram } from "./program-run.ts";
 import { outcomeOf } from "./harness/run.ts";

@@ -14,11 +14,11 @@ import { etcdutl } from "../../core/programs/etcdutl/index.ts";
 import { Database } from "../../core/etcd/bbolt/database.ts";
 import { bucketNames } from "../../core/etcd/backend/backend.ts";
 import { encodeRevision } from "../../core/etcd/mvcc/revision.ts";
-import { KeyValue } from "../../core/ground/proto/gen/mvccpb.ts";
-import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
+import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
+import { nodeDisk } from "../../core/base/platform/node/disk.ts";
 import { needsPeers, realEtcdctl } from "./harness/programs.ts";
 import { type ProgramOutcome, runProgram } from "./program-run.ts";
-import { VERSION_VARIABLE } from "../../core/ground/platform/etcd-versions.ts";
+import { VERSION_VARIABLE } from "../../core/base/platform/etcd-versions.ts";
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { PutRequest, RequestOp } from "../../core/ground/proto/gen/etcdserverpb.ts";
+import { PutRequest, RequestOp } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { freePorts } from "./harness/ports.ts";
 import { etcdctl, etcdctlWith, havePeers, needsPeers, ourEtcd, realEtcd, realEtcdctl } from "./harness/programs.ts";

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import * as pb from "../../core/ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../core/base/proto/gen/etcdserverpb.ts";
 import { MemberProcess } from "./harness/member-process.ts";
 import { freePorts } from "./harness/ports.ts";
 import { describeWithEach } from "./harness/real-etcds.ts";

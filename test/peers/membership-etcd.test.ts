@@ -10,8 +10,8 @@ import { bootstrapMembers, parseInitialCluster } from "../../core/etcd/membershi
 import { parseGoJson } from "../../core/etcd/membership/go-json.ts";
 import { decodeMember, encodeMember, formatId } from "../../core/etcd/membership/member.ts";
 import { decodeV2Snapshot, encodeV2Snapshot } from "../../core/etcd/membership/v2-snapshot.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { nodeDisk } from "../../core/base/platform/node/disk.ts";
 import { decodeSnapFile, encodeSnapFile } from "../../core/etcd/snap/snap-file.ts";
 import { EtcdProcess, hasEtcd, initialCluster, planMembers, type MemberPlan } from "./mvcc-etcd.ts";
 

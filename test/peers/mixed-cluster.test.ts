@@ -1,7 +1,7 @@
 /** Ours and real etcd members in one cluster: the truth test of the peer protocol and of what goes into the log. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { WatchCreateRequest, WatchRequest } from "../../core/ground/proto/gen/etcdserverpb.ts";
+import { WatchCreateRequest, WatchRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
 import { keptHashes } from "./harness/kept-hashes.ts";
 import type { MemberProcess } from "./harness/member-process.ts";

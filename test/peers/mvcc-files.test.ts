@@ -10,9 +10,9 @@ import { openBackend } from "../../core/etcd/backend/open-backend.ts";
 import type { Backend } from "../../core/etcd/backend/backend.ts";
 import { Lessor } from "../../core/etcd/lease/lessor.ts";
 import { openStore, type MvccStore } from "../../core/etcd/mvcc/store.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
-import { seededRandom } from "../../core/ground/platform/random.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { nodeDisk } from "../../core/base/platform/node/disk.ts";
+import { seededRandom } from "../../core/base/platform/random.ts";
 import { EtcdProcess, hasEtcd, planMembers, type MemberPlan } from "./mvcc-etcd.ts";
 
 interface GatewayPair {

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { FakeMember, until } from "../../core/etcd/peer/transport-fixture.ts";
-import { type Entry, Message, MessageType } from "../../core/ground/proto/gen/raftpb.ts";
+import { type Entry, Message, MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import { freePorts } from "./harness/ports.ts";
 import { type EtcdProcess, hasEtcd34, runEtcd, whereFrom } from "./wal-etcd-process.ts";
 

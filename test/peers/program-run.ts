@@ -1,6 +1,6 @@
 /** Runs a command line program of ours in this process and collects what it prints. */
 import type { Program } from "../../core/programs/program.ts";
-import { plainAddressBook } from "../../core/ground/platform/address-book.ts";
+import { plainAddressBook } from "../../core/base/platform/address-book.ts";
 
 export interface ProgramOutcome {
   readonly code: number | null;

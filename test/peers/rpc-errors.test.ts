@@ -1,9 +1,9 @@
 /** Refusals and gateway answers beside a real etcd 3.4's, where 3.6 says the same. */
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type CallOptions, Client, connect } from "../../core/etcd/client/index.ts";
-import { Code, StatusError } from "../../core/ground/proto/errors.ts";
-import * as pb from "../../core/ground/proto/gen/etcdserverpb.ts";
-import type { MethodInfo } from "../../core/ground/proto/wire.ts";
+import { Code, StatusError } from "../../core/base/proto/errors.ts";
+import * as pb from "../../core/base/proto/gen/etcdserverpb.ts";
+import type { MethodInfo } from "../../core/base/proto/wire.ts";
 import { type ClientService, serveClients } from "../../core/etcd/rpc/serve-clients.ts";
 import { MemoryServer } from "../../core/etcd/rpc/testing/memory-server.ts";
 import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";

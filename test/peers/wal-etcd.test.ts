@@ -3,12 +3,12 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promis
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { nodeDisk } from "../../core/ground/platform/node/disk.ts";
-import { PutRequest } from "../../core/ground/proto/gen/etcdserverpb.ts";
-import { InternalRaftRequest, RequestHeader } from "../../core/ground/proto/gen/internalpb.ts";
-import { ConfChange, Entry, EntryType, HardState } from "../../core/ground/proto/gen/raftpb.ts";
-import { Metadata } from "../../core/ground/proto/gen/v2pb.ts";
-import { WireError } from "../../core/ground/proto/wire.ts";
+import { nodeDisk } from "../../core/base/platform/node/disk.ts";
+import { PutRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
+import { InternalRaftRequest, RequestHeader } from "../../core/base/proto/gen/internalpb.ts";
+import { ConfChange, Entry, EntryType, HardState } from "../../core/base/proto/gen/raftpb.ts";
+import { Metadata } from "../../core/base/proto/gen/v2pb.ts";
+import { WireError } from "../../core/base/proto/wire.ts";
 import { Snapshotter } from "../../core/etcd/snap/snapshotter.ts";
 import { encodeSnapFile } from "../../core/etcd/snap/snap-file.ts";
 import { readWal, validSnapshotEntries, verifyWal } from "../../core/etcd/wal/read-records.ts";

@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { stripVTControlCharacters } from "node:util";
 import { expect, vi } from "vitest";
 import { WebSocket } from "ws";
-import { SUBPROTOCOL, TOKEN_PREFIX } from "../../core/lab/carrier/guard.ts";
-import type { CommandName, Commands, HostFrame } from "../../core/lab/contract/protocol.ts";
-import type { MemberView } from "../../core/lab/contract/state.ts";
+import { SUBPROTOCOL, TOKEN_PREFIX } from "../../core/lab/ui-server/guard.ts";
+import type { CommandName, Commands, HostFrame } from "../../core/contract/protocol.ts";
+import type { MemberView } from "../../core/contract/state.ts";
 import type { Laptop } from "./systems.ts";
 
 export const PATIENT = { timeout: 120_000, interval: 20 };

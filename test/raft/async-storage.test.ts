@@ -1,6 +1,6 @@
 /** Asynchronous storage writes: order, durability before promises, and writes that a later term has overtaken. */
 import { describe, expect, test } from "vitest";
-import { ConfState, Entry, Message, MessageType, Snapshot, SnapshotMetadata } from "../../core/ground/proto/gen/raftpb.ts";
+import { ConfState, Entry, Message, MessageType, Snapshot, SnapshotMetadata } from "../../core/base/proto/gen/raftpb.ts";
 import { APPEND_THREAD, APPLY_THREAD } from "../../core/etcd/raft/index.ts";
 import { Group, idsTo, type Member } from "./group.ts";
 

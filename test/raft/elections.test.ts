@@ -1,6 +1,6 @@
 /** Elections beyond the paper: pre-vote and check-quorum (thesis 4.2.3, 6.2, 9.6), forgetting a leader, leadership transfer (3.10). */
 import { describe, expect, test } from "vitest";
-import { MessageType } from "../../core/ground/proto/gen/raftpb.ts";
+import { MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import { NONE } from "../../core/etcd/raft/index.ts";
 import { Group, idsTo, type GroupConfig } from "./group.ts";
 

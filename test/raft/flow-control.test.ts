@@ -1,6 +1,6 @@
 /** What bounds a leader: window and message size to each follower, quota for uncommitted bytes, pages of committed entries. */
 import { describe, expect, test } from "vitest";
-import { Entry, Message, MessageType } from "../../core/ground/proto/gen/raftpb.ts";
+import { Entry, Message, MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import { Group, idsTo, type GroupConfig } from "./group.ts";
 
 const [S1, S2] = [1n, 2n] as const;

@@ -2,7 +2,7 @@
  * A raft group in one process for behaviour tests: storage in memory, a network whose links can be cut and whose messages can be held
  * back, crashes that keep only what was made durable. Everything goes in order of member and of sending: no clock, no chance.
  */
-import { ConfState, Entry, Snapshot, SnapshotMetadata, type HardState, type Message } from "../../core/ground/proto/gen/raftpb.ts";
+import { ConfState, Entry, Snapshot, SnapshotMetadata, type HardState, type Message } from "../../core/base/proto/gen/raftpb.ts";
 import {
   APPLY_THREAD,
   asConfChangeV2,

@@ -1,5 +1,5 @@
 /** One node of an interaction file: RawNode, its storage, its storage threads' queues, and an "appender" state machine. */
-import { type ConfState, type Entry, type HardState, type Message, Snapshot, SnapshotMetadata } from "../../core/ground/proto/gen/raftpb.ts";
+import { type ConfState, type Entry, type HardState, type Message, Snapshot, SnapshotMetadata } from "../../core/base/proto/gen/raftpb.ts";
 import {
   asConfChangeV2,
   decodeConfChange,
@@ -11,7 +11,7 @@ import {
   RawNode,
   type RaftConfig,
 } from "../../core/etcd/raft/index.ts";
-import { MessageType } from "../../core/ground/proto/gen/raftpb.ts";
+import { MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import type { InteractionOutput } from "./interaction-output.ts";
 
 /** Asked for a snapshot, it gives the state as applied so far, not one made earlier. */

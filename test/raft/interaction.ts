@@ -1,5 +1,5 @@
 /** A whole raft group that is played by an interaction file, command by command. */
-import { ConfChange, ConfChangeTransition, ConfChangeV2, Message, MessageType, Snapshot } from "../../core/ground/proto/gen/raftpb.ts";
+import { ConfChange, ConfChangeTransition, ConfChangeV2, Message, MessageType, Snapshot } from "../../core/base/proto/gen/raftpb.ts";
 import {
   describeEntries,
   describeMessage,

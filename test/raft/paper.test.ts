@@ -1,6 +1,6 @@
 /** The figures and rules of the Raft paper ("In Search of an Understandable Consensus Algorithm", extended version), played out. */
 import { describe, expect, test } from "vitest";
-import { MessageType } from "../../core/ground/proto/gen/raftpb.ts";
+import { MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import { Group, idsTo, type Disk } from "./group.ts";
 
 const [S1, S2, S3, S4, S5] = [1n, 2n, 3n, 4n, 5n] as const;

@@ -1,6 +1,6 @@
 /** Linearizable reads through the leader (Raft 8, thesis 6.4), by a quorum's word or by lease. */
 import { describe, expect, test } from "vitest";
-import { MessageType } from "../../core/ground/proto/gen/raftpb.ts";
+import { MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import { Group, idsTo, type GroupConfig } from "./group.ts";
 
 const [S1, S2, S3] = [1n, 2n, 3n] as const;

@@ -1,10 +1,10 @@
 /** Runs a script in a stored lab, with real members. */
 import { resolve } from "node:path";
 import { expect } from "vitest";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { runScript } from "../../core/hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
+import { runScript } from "../../core/userland/script-runner.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
 
 const LEADER_MS = 60_000;

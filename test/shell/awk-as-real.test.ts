@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { awk } from "../../core/programs/awk/index.ts";
+import { awk } from "../../core/userland/tools/awk/index.ts";
 import { type AwkCase, FIELD_CASES, FILES } from "./awk-cases.ts";
 import { LANGUAGE_CASES } from "./awk-language-cases.ts";
 import { SCRIPT_CASES } from "./awk-script-cases.ts";

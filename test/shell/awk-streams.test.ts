@@ -2,8 +2,8 @@
 import { tmpdir } from "node:os";
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, it } from "vitest";
-import { awk } from "../../core/programs/awk/index.ts";
-import { Pipe } from "../../core/programs/awk/pipe.ts";
+import { awk } from "../../core/userland/tools/awk/index.ts";
+import { Pipe } from "../../core/userland/tools/awk/pipe.ts";
 import { type Outcome, runInFolder } from "./program-in-folder.ts";
 
 const ENV = { PATH: process.env.PATH ?? "", LC_ALL: "C.UTF-8" };

@@ -6,12 +6,12 @@ import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
-import { PURPOSE } from "../../core/ground/tls/chain-problem.ts";
-import { hasOpenssl, needsOpenssl, openssl } from "../../core/ground/tls/testing/authority.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { ShellSession } from "../../core/hosts/shell/shell-session.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
-import { runLines, smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
+import { PURPOSE } from "../../core/base/tls/chain-problem.ts";
+import { hasOpenssl, needsOpenssl, openssl } from "../../core/base/tls/testing/authority.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
+import { ShellSession } from "../../core/userland/shell-session.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
+import { runLines, smallWorld } from "../../core/userland/testing/small-world.ts";
 
 const written = (name: string, text: string): string => `cat > ${name} <<'EOF'\n${text}\nEOF`;
 

@@ -4,7 +4,7 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
+import { smallWorld } from "../../core/userland/testing/small-world.ts";
 import { difference, hasBash, inBash, inLab, lacking } from "./corpus/both-shells.ts";
 
 const SHOWN = ["accept", "authorization", "content-type", "cookie", "referer", "x-a", "x-b"];

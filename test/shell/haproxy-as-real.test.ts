@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { readConfiguration } from "../../core/programs/haproxy/configuration.ts";
+import { readConfiguration } from "../../core/userland/tools/haproxy/configuration.ts";
 import { outcomeOf } from "../peers/harness/run.ts";
 
 const REAL = "/usr/sbin/haproxy";

@@ -5,7 +5,7 @@ import { writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { runLines, smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
+import { runLines, smallWorld } from "../../core/userland/testing/small-world.ts";
 
 const world = smallWorld();
 afterAll(() => world.remove());

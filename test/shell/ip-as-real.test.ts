@@ -1,7 +1,7 @@
 /** How scripts take a host's address from `ip`: in the lab, and from the machine's own in a network of its own that is laid out like a host. */
 import { spawnSync } from "node:child_process";
 import { afterAll, describe, expect, it } from "vitest";
-import { runLines, smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
+import { runLines, smallWorld } from "../../core/userland/testing/small-world.ts";
 
 const LIKE_M1 = `set -e; PATH=$PATH:/usr/sbin:/sbin; ip link set lo up; ip link add eth0 type bridge; ip link set eth0 address 02:00:7f:00:01:01 addrgenmode none; ip link set eth0 up
   ip address add 127.0.1.1/8 scope global dev eth0; ip route add default via 192.0.2.1 dev eth0 onlink proto dhcp src 127.0.1.1 metric 100; set +e`;

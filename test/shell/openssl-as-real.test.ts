@@ -9,9 +9,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { connect, createServer } from "node:tls";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { plainAddressBook } from "../../core/ground/platform/address-book.ts";
-import { hasOpenssl, needsOpenssl } from "../../core/ground/tls/testing/authority.ts";
-import { openssl } from "../../core/programs/openssl/index.ts";
+import { plainAddressBook } from "../../core/base/platform/address-book.ts";
+import { hasOpenssl, needsOpenssl } from "../../core/base/tls/testing/authority.ts";
+import { openssl } from "../../core/userland/tools/openssl/index.ts";
 
 interface Said {
   readonly out: string;

@@ -4,12 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "vitest";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { commandsOf } from "../../core/hosts/shell/language/syntax.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
-import { ShellSession } from "../../core/hosts/shell/shell-session.ts";
-import { CapturingTerminal } from "../../core/hosts/shell/terminal.ts";
-import { usualEtcd } from "../../core/lab/contract/labs.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { commandsOf } from "../../core/userland/shell/syntax.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
+import { ShellSession } from "../../core/userland/shell-session.ts";
+import { CapturingTerminal } from "../../core/userland/terminal.ts";
+import { usualEtcd } from "../../core/contract/labs.ts";
 
 /** Host, lines, and what they must print; a pattern that is not there at once is waited for by running the lines again. */
 export type Pasted = readonly [host: string, lines: string, says: RegExp | string, when?: "eventually"];

@@ -1,7 +1,7 @@
 /** Runs a program of ours in a real folder, with the machine's own `sh` for what it starts. */
 import { spawn } from "node:child_process";
 import { resolve } from "node:path";
-import { plainAddressBook } from "../../core/ground/platform/address-book.ts";
+import { plainAddressBook } from "../../core/base/platform/address-book.ts";
 import type { ChildStreams, Program, ProgramOutput } from "../../core/programs/program.ts";
 
 export interface Outcome {

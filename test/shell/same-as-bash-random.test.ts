@@ -5,7 +5,7 @@
  *   BASH_SEED=17      the first one's seed, by which a failure is named; alone it means this one only
  */
 import { afterAll, describe, it } from "vitest";
-import { smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
+import { smallWorld } from "../../core/userland/testing/small-world.ts";
 import { difference, hasBash, inBash, inLab } from "./corpus/both-shells.ts";
 import { randomScript } from "./corpus/random.ts";
 

@@ -6,12 +6,12 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import type { Commands } from "../../core/lab/contract/protocol.ts";
-import { reduce } from "../../core/lab/contract/reduce.ts";
-import type { LabState, LogEntryView, LogView, RaftView, WaitingLetter } from "../../core/lab/contract/state.ts";
+import type { Commands } from "../../core/contract/protocol.ts";
+import { reduce } from "../../core/contract/reduce.ts";
+import type { LabState, LogEntryView, LogView, RaftView, WaitingLetter } from "../../core/contract/state.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import { labPrograms } from "../../core/hosts/shell/programs.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import { labPrograms } from "../../core/userland/programs.ts";
 import { missing, needs } from "./quorum-lab.ts";
 
 describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120_000 }, () => {

@@ -1,8 +1,8 @@
 /** When a timer elapses, and which expressions are refused, beside the machine's systemd-analyze. */
 import { spawnSync } from "node:child_process";
 import { describe, expect, it } from "vitest";
-import { CalendarError, nextTime, parseCalendar } from "../../core/ground/schedule/calendar.ts";
-import { parseSpan } from "../../core/ground/schedule/time-span.ts";
+import { CalendarError, nextTime, parseCalendar } from "../../core/base/schedule/calendar.ts";
+import { parseSpan } from "../../core/base/schedule/time-span.ts";
 
 /** A day before the clocks change in Europe. */
 const BASE = Date.UTC(2027, 2, 27, 10, 20, 30);

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { runLines, smallWorld } from "../../core/hosts/shell/testing/small-world.ts";
+import { runLines, smallWorld } from "../../core/userland/testing/small-world.ts";
 
 const tools = process.env.PEER_KUBE_TOOLS ?? "";
 const FILES = String.raw`cat > etcd.yaml <<'X'

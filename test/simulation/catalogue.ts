@@ -9,7 +9,7 @@ const filesOf = (folder: string, without: string): string[] =>
     .map((name) => name.slice(0, -".ts".length))
     .sort();
 
-export const sceneNames: readonly string[] = filesOf("scenes", "scene.ts");
+export const sceneNames: readonly string[] = filesOf("scenarios", "scene.ts");
 export const bugNames: readonly string[] = filesOf("bugs", "bug.ts");
 
 export async function bugNamed(name: string): Promise<Bug | OutsideBug> {

@@ -1,7 +1,7 @@
 /** One seed from beginning to end. */
-import { Violation } from "./judges/violation.ts";
+import { Violation } from "./checkers/violation.ts";
 import { Recording } from "./recording.ts";
-import type { Scene } from "./scenes/scene.ts";
+import type { Scene } from "./scenarios/scene.ts";
 import { Stage } from "./stage.ts";
 
 export interface PlayOptions {
@@ -24,7 +24,7 @@ export interface Outcome {
 }
 
 export async function play(name: string, seed: number, options: PlayOptions = {}): Promise<Outcome> {
-  const { scene } = (await import(`./scenes/${name}.ts`)) as { readonly scene: Scene };
+  const { scene } = (await import(`./scenarios/${name}.ts`)) as { readonly scene: Scene };
   const recording = options.record === undefined ? undefined : new Recording();
   const stage = new Stage(seed, { verbose: options.verbose === true, onlooker: recording });
   recording?.begin(stage.world);

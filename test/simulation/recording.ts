@@ -1,15 +1,15 @@
 /** A played seed as a recording of a lab: what members tell goes the way that it goes in a lab, and the window opens the file. */
 import { writeFile } from "node:fs/promises";
-import { ChangeFeed } from "../../core/lab/observed/change-feed.ts";
-import { writeFileParts } from "../../core/lab/contract/recording-file.ts";
-import type { MemberView, RaftView } from "../../core/lab/contract/state.ts";
+import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
+import { writeFileParts } from "../../core/contract/recording-file.ts";
+import type { MemberView, RaftView } from "../../core/contract/state.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";
-import { RequestWays } from "../../core/lab/observed/request-ways.ts";
-import { Telemetry } from "../../core/lab/observed/telemetry.ts";
-import { Timeline } from "../../core/lab/observed/timeline.ts";
-import type { Clock } from "../../core/ground/platform/clock.ts";
-import type { MemberWord } from "../../core/ground/probe/channel.ts";
+import { RequestWays } from "../../core/lab/observation/request-ways.ts";
+import { Telemetry } from "../../core/lab/observation/telemetry.ts";
+import { Timeline } from "../../core/lab/observation/timeline.ts";
+import type { Clock } from "../../core/base/platform/clock.ts";
+import type { MemberWord } from "../../core/base/probe/channel.ts";
 import { BEGINNING, type Host } from "./world/host.ts";
 import { peerUrl } from "./world/member-options.ts";
 import type { Onlooker, World } from "./world/world.ts";

@@ -2,18 +2,18 @@
  * What scenes are written with: hosts to hurt, clients that write and watch all the while, time to let pass; and the judges, who look
  * at everything, to the end. Quantities that a scene leaves to the seed are drawn with `some`.
  */
-import type { Event } from "../../core/ground/proto/gen/mvccpb.ts";
+import type { Event } from "../../core/base/proto/gen/mvccpb.ts";
 import { Client, type Load } from "./clients/client.ts";
 import { History } from "./clients/history.ts";
 import { type Backup, Operator } from "./clients/operator.ts";
 import { Watcher } from "./clients/watcher.ts";
-import { Elections } from "./judges/elections.ts";
-import { Ledger, textOf } from "./judges/ledger.ts";
-import { checkHistory } from "./judges/linearizable.ts";
-import { lackOf } from "./judges/progress.ts";
-import { Violation } from "./judges/violation.ts";
+import { Elections } from "./checkers/elections.ts";
+import { Ledger, textOf } from "./checkers/ledger.ts";
+import { checkHistory } from "./checkers/linearizable.ts";
+import { lackOf } from "./checkers/progress.ts";
+import { Violation } from "./checkers/violation.ts";
 import type { StoredCluster } from "./stored/stored.ts";
-import { checkWatcher } from "./judges/watches.ts";
+import { checkWatcher } from "./checkers/watches.ts";
 import type { Host } from "./world/host.ts";
 import { World, type WorldOptions } from "./world/world.ts";
 

@@ -1,7 +1,7 @@
 /** What the Kubernetes and Drills views make of what they are told, without a window. */
 import { describe, expect, it } from "vitest";
-import { commandsOf } from "../../core/lab/contract/kube-commands.ts";
-import type { ApiserverView, EtcdOperation, FollowedRequest, KubeRequest } from "../../core/lab/contract/kubernetes.ts";
+import { commandsOf } from "../../core/contract/kube-commands.ts";
+import type { ApiserverView, EtcdOperation, FollowedRequest, KubeRequest } from "../../core/contract/kubernetes.ts";
 import { causeTree } from "../../renderer/views/kubernetes/cause-tree.ts";
 import { experiments } from "../../renderer/views/kubernetes/experiments.ts";
 import { journey } from "../../renderer/views/kubernetes/journey.ts";

@@ -1,6 +1,6 @@
 /** What the Log view says about the safety of an entry, checked against the Raft paper. */
 import { expect, test } from "vitest";
-import type { LabState, LogEntryView, Role } from "../../core/lab/contract/state.ts";
+import type { LabState, LogEntryView, Role } from "../../core/contract/state.ts";
 import { text } from "../../renderer/text/index.ts";
 import { explainSafety } from "../../renderer/views/log/entry-safety.ts";
 import { fateOf } from "../../renderer/views/log/lanes.ts";

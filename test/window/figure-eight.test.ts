@@ -5,7 +5,7 @@
  */
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { ETCD_MINORS } from "../../core/ground/platform/etcd-versions.ts";
+import { ETCD_MINORS } from "../../core/base/platform/etcd-versions.ts";
 import { chromiumPath } from "./browser.ts";
 import { programIsThere, ProgramWindow } from "./program-window.ts";
 

@@ -1,9 +1,9 @@
 /** A recorded lab whose members write as fast as one wants: its changes go through the lab's own feed, which gathers and samples them. */
-import { ChangeFeed } from "../../core/lab/observed/change-feed.ts";
-import type { ChangesFrame, LabHost } from "../../core/lab/contract/host.ts";
-import type { CommandName } from "../../core/lab/contract/protocol.ts";
-import type { LabState } from "../../core/lab/contract/state.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
+import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
+import type { ChangesFrame, LabHost } from "../../core/contract/host.ts";
+import type { CommandName } from "../../core/contract/protocol.ts";
+import type { LabState } from "../../core/contract/state.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 
 export class FloodedLab implements LabHost {

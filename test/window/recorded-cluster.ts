@@ -2,10 +2,10 @@
  * The cluster of the recorded lab: members that look like Raft from outside, from one seed. Everything that happens is told as a change,
  * which also makes the state.
  */
-import { linkFaults } from "../../core/lab/contract/link-faults/index.ts";
-import { CommandError } from "../../core/lab/contract/host.ts";
-import type { Change, Commands } from "../../core/lab/contract/protocol.ts";
-import { reduce } from "../../core/lab/contract/reduce.ts";
+import { linkFaults } from "../../core/contract/link-faults/index.ts";
+import { CommandError } from "../../core/contract/host.ts";
+import type { Change, Commands } from "../../core/contract/protocol.ts";
+import { reduce } from "../../core/contract/reduce.ts";
 import type {
   ActiveFault,
   ImpossibleFaults,
@@ -18,7 +18,7 @@ import type {
   RequestWay,
   TimelineEvent,
   WayStep,
-} from "../../core/lab/contract/state.ts";
+} from "../../core/contract/state.ts";
 import { type RecordedKeys, toBase64 } from "./recorded-keys.ts";
 
 interface Mind {

@@ -1,6 +1,6 @@
 /** A small store with revisions, for the recorded lab: sorted keys, history, compaction. Made up, but of the true shape. */
-import { CommandError } from "../../core/lab/contract/host.ts";
-import type { Commands, KeyDetail, KeyRevision, KeySummary } from "../../core/lab/contract/protocol.ts";
+import { CommandError } from "../../core/contract/host.ts";
+import type { Commands, KeyDetail, KeyRevision, KeySummary } from "../../core/contract/protocol.ts";
 
 interface Step {
   readonly revision: number;

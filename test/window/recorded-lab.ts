@@ -3,17 +3,17 @@
  * cluster. It follows the contract and looks like Raft from outside; nothing in it is Raft.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { diskFaults } from "../../core/lab/contract/host-faults/index.ts";
-import { CommandError } from "../../core/lab/contract/host.ts";
-import type { ChangesFrame, LabHost } from "../../core/lab/contract/host.ts";
-import type { Change, CommandName, Commands } from "../../core/lab/contract/protocol.ts";
-import { KEPT_VALUE_BYTES, KeyBook } from "../../core/lab/contract/key-book.ts";
-import { type Answers, RECORDING_MS_MAX, SAMPLES_RECORDED, WAYS_RECORDED } from "../../core/lab/contract/recording.ts";
+import { diskFaults } from "../../core/contract/host-faults/index.ts";
+import { CommandError } from "../../core/contract/host.ts";
+import type { ChangesFrame, LabHost } from "../../core/contract/host.ts";
+import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
+import { KEPT_VALUE_BYTES, KeyBook } from "../../core/contract/key-book.ts";
+import { type Answers, RECORDING_MS_MAX, SAMPLES_RECORDED, WAYS_RECORDED } from "../../core/contract/recording.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { PastKeys } from "../../core/lab/recording/past-keys.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";
-import { nodeClock } from "../../core/ground/platform/node/clock.ts";
-import type { ActiveFault, LabState, WaitingLetter } from "../../core/lab/contract/state.ts";
+import { nodeClock } from "../../core/base/platform/node/clock.ts";
+import type { ActiveFault, LabState, WaitingLetter } from "../../core/contract/state.ts";
 import { RecordedCluster } from "./recorded-cluster.ts";
 import { fillKeys, fromBase64, RecordedKeys, toBase64 } from "./recorded-keys.ts";
 import { RecordedViews } from "./recorded-views.ts";

@@ -1,10 +1,10 @@
 /** What the recorded lab answers to the Snapshots, Member and Watchers views: made up, of the true shape, with one damaged file. */
-import { CommandError } from "../../core/lab/contract/host.ts";
-import type { DataFile, PageRow, PairRow, WalRow } from "../../core/lab/contract/data-dir.ts";
-import type { LogLineView, MeterSample } from "../../core/lab/contract/member-page.ts";
-import type { Change, CommandName, Commands } from "../../core/lab/contract/protocol.ts";
-import type { DifferenceRow, SnapshotSide, SnapshotView } from "../../core/lab/contract/snapshots.ts";
-import type { LookTopic } from "../../core/lab/contract/watching.ts";
+import { CommandError } from "../../core/contract/host.ts";
+import type { DataFile, PageRow, PairRow, WalRow } from "../../core/contract/data-dir.ts";
+import type { LogLineView, MeterSample } from "../../core/contract/member-page.ts";
+import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
+import type { DifferenceRow, SnapshotSide, SnapshotView } from "../../core/contract/snapshots.ts";
+import type { LookTopic } from "../../core/contract/watching.ts";
 import { toBase64 } from "./recorded-keys.ts";
 
 export interface RecordedViewsOptions {

@@ -5,7 +5,7 @@
 import { mkdirSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { serveWindow } from "../../core/lab/carrier/serve-window.ts";
+import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
 import { launchChromium } from "./browser.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 import type { RecordedLabOptions } from "./recorded-lab.ts";

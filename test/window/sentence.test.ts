@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from "vitest";
-import type { ActiveFault, LabState, ProcessState, RaftView, TimelineEvent } from "../../core/lab/contract/state.ts";
+import type { ActiveFault, LabState, ProcessState, RaftView, TimelineEvent } from "../../core/contract/state.ts";
 import { diffLines } from "../../renderer/derive/diff.ts";
 import { faultRows } from "../../renderer/derive/fault-rows.ts";
 import { wordFor } from "../../renderer/derive/member-look.ts";

@@ -1,6 +1,6 @@
 /** `node tools/run-ts.mjs test/window/serve-recorded.ts [MEMBERS] [PORT]`: the built window on recorded data, to look at. */
 import { resolve } from "node:path";
-import { serveWindow } from "../../core/lab/carrier/serve-window.ts";
+import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 
 const lab = new RecordedLab({ members: Number(process.argv[2] ?? 3), keys: 500 });

@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { serveWindow } from "../../core/lab/carrier/serve-window.ts";
+import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
 import { CALM, chromiumPath } from "./browser.ts";
 import { FloodedLab } from "./flooded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";

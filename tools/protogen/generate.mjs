@@ -1,5 +1,5 @@
 /**
- * Generates core/ground/proto/gen/*.ts from core/ground/proto/schema/*.proto: `npm run generate`; `--check` only compares.
+ * Generates core/base/proto/gen/*.ts from core/base/proto/schema/*.proto: `npm run generate`; `--check` only compares.
  * One emitter for all messages. The bytes are those of gogo's Go code: fields in ascending order, proto3 scalars
  * left out at zero, proto2 `required` ones always written.
  */
@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 
 const protobuf = createRequire(new URL("../../test/", import.meta.url))("protobufjs");
 
-const root = fileURLToPath(new URL("../../core/ground/proto/", import.meta.url));
+const root = fileURLToPath(new URL("../../core/base/proto/", import.meta.url));
 const schemaFolder = join(root, "schema");
 const genFolder = join(root, "gen");
 
@@ -286,7 +286,7 @@ for (const file of parsed.keys()) {
     }
     if (current !== text) {
       stale++;
-      console.error(`core/ground/proto/gen/${file}.ts differs from its schema; run: npm run generate`);
+      console.error(`core/base/proto/gen/${file}.ts differs from its schema; run: npm run generate`);
     }
   } else writeFileSync(path, text);
 }

@@ -2,7 +2,7 @@
  * A day of faults: each comes when it is due and the cluster can bear it, and is watched until nothing of it is left. When it was
  * named rightly and when it was mended is what the day's score is made of.
  */
-import type { Timer } from "../../ground/platform/clock.ts";
+import type { Timer } from "../../base/platform/clock.ts";
 import type { ChaosState } from "../checks/eyes.ts";
 import { chaosDoings, type DoneFault, type Ground } from "./kinds.ts";
 import { isNamedBy, type PlannedFault, takesAMember } from "./plan.ts";

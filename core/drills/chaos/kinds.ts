@@ -4,9 +4,9 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "no
 import { WalRecords } from "../../lab/disk/wal-records.ts";
 import { weakSpot } from "../../lab/disk/weak-spots.ts";
 import type { Lab } from "../../lab/index.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { ClusterService } from "../../ground/proto/gen/etcdserverpb.ts";
-import { expiredCopy } from "../../ground/tls/expired-copy.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { ClusterService } from "../../base/proto/gen/etcdserverpb.ts";
+import { expiredCopy } from "../../base/tls/expired-copy.ts";
 import type { ChaosKind } from "../format/chaos-spec.ts";
 import type { LabEyes } from "../run/lab-eyes.ts";
 import type { PlannedFault } from "./plan.ts";

@@ -1,5 +1,5 @@
 /** Which faults come on chaos day, where and when: all drawn from the seed. Pure. */
-import { type Random, seededRandom } from "../../ground/platform/random.ts";
+import { type Random, seededRandom } from "../../base/platform/random.ts";
 import { CHAOS_KINDS, type ChaosKind, type ChaosSpec } from "../format/chaos-spec.ts";
 
 export interface PlannedFault {

@@ -2,8 +2,8 @@
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { computeMemberId } from "../../etcd/membership/ids.ts";
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import type { UnitStatus } from "../../hosts/shell/world.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import type { UnitStatus } from "../../userland/world.ts";
 import { readChecks } from "../format/read-checks.ts";
 import { Ledger } from "../run/ledger.ts";
 import type { MemberStart } from "../run/member-history.ts";

@@ -1,7 +1,7 @@
 /** What checks look through: the cluster as any client sees it, and the hosts' files and services. Nothing of what was typed. */
 import type { SnapshotStatus } from "../../programs/etcdutl/status.ts";
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import type { ProcessRow, UnitStatus } from "../../hosts/shell/world.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import type { ProcessRow, UnitStatus } from "../../userland/world.ts";
 import type { Availability } from "../run/availability.ts";
 import type { Danger } from "../run/dangers.ts";
 import type { AccessControl } from "./access-control.ts";

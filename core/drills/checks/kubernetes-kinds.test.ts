@@ -1,7 +1,7 @@
 /** The kinds of check that examine a control plane, against a described system. test/drills runs them against real labs. */
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { Ledger } from "../run/ledger.ts";
 import { Args, problemsOfArgs } from "./args.ts";
 import { checkKinds, evaluate } from "./evaluate.ts";

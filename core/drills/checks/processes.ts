@@ -1,6 +1,6 @@
 /** The running programs of a host, their flags, and whether they have read the current version of a file. */
 import { posix } from "node:path";
-import type { ProcessRow } from "../../hosts/shell/world.ts";
+import type { ProcessRow } from "../../userland/world.ts";
 import type { Eyes } from "./eyes.ts";
 
 export function processOf(eyes: Eyes, host: string, program: string): ProcessRow | undefined {

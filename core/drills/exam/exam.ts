@@ -1,6 +1,6 @@
 /** An exam: drills as tasks on one clock, in any order, each once, marked at the end. Pure: times are handed in. */
-import { seededRandom } from "../../ground/platform/random.ts";
-import type { ExamView, ExamWish } from "../../lab/contract/drills.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import type { ExamView, ExamWish } from "../../contract/drills.ts";
 import type { Drill } from "../format/drill.ts";
 import type { Report } from "../run/report.ts";
 

@@ -1,7 +1,7 @@
 /** What a drill is once its folder has been read: the task, the faults, what is looked at, and the ways to solve it or not. */
 import type { CheckSpec } from "../checks/evaluate.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
-import type { DrillTopic } from "../../lab/contract/drills.ts";
+import type { DrillTopic } from "../../contract/drills.ts";
 
 /** The dangerous acts that are told apart; `run/dangers.ts` says how each is seen. */
 export const DANGERS = [

@@ -1,7 +1,7 @@
 /** The drills of a folder: one folder each. */
 import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
-import { decodeText } from "../../ground/platform/decode-text.ts";
+import { decodeText } from "../../base/platform/decode-text.ts";
 import { type Drill, DrillFormatError, type DrillNeeds, type Problem } from "./drill.ts";
 import { type DrillFiles, needsOf, readDrill } from "./read-drill.ts";
 import type { Place } from "./variables.ts";

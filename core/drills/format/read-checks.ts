@@ -1,6 +1,6 @@
 /** Reads a drill's checks.yaml, and reports what is invalid in it. */
 import { type Document, isMap, isSeq, LineCounter, parseDocument } from "yaml";
-import { yamlValue } from "../../ground/platform/yaml-value.ts";
+import { yamlValue } from "../../base/platform/yaml-value.ts";
 import { Args, problemsOfArgs } from "../checks/args.ts";
 import { checkKinds, type CheckSpec } from "../checks/evaluate.ts";
 import { DANGERS, isDanger } from "./drill.ts";

@@ -5,7 +5,7 @@ import { DANGERS, type Drill, type DrillFlavour, type DrillNeeds, hasKubernetesA
 import { marksOf, readChecks, valueOf } from "./read-checks.ts";
 import { readSolutions } from "./read-solutions.ts";
 import { draw, type Place, placeValues, readVariables, samplePlaces, substitute, type VariableTable } from "./variables.ts";
-import { DRILL_TOPICS } from "../../lab/contract/drills.ts";
+import { DRILL_TOPICS } from "../../contract/drills.ts";
 
 /** Name of the folder and texts by file name. */
 export interface DrillFiles {

@@ -2,7 +2,7 @@
  * A drill's variables: drawn from a seed, in the order in which they stand, and put in place of {{name}} everywhere. The places
  * of the lab ({{m1.client}}, {{m2.peer}}, {{cluster}}) are known only when it stands.
  */
-import { type Random, seededRandom } from "../../ground/platform/random.ts";
+import { type Random, seededRandom } from "../../base/platform/random.ts";
 
 /** One line of `vars:`. */
 export type VariableSpec =

@@ -1,12 +1,12 @@
 /** Measures the availability of the Kubernetes API during a drill: it is available while an API server answers /readyz. */
 import { readFileSync } from "node:fs";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { APISERVER_PORT } from "../../hosts/addresses.ts";
 import { ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
 import { KubeconfigError, readAccess } from "../../kubernetes/client/kubeconfig.ts";
 import { type Availability, type Outage, outagesOf, type RequestResult } from "./availability.ts";
 import { apiserverUrl, type Host, KubernetesClients } from "./kubernetes-clients.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 const INTERVAL_MS = 500;
 

@@ -1,5 +1,5 @@
 /** Evaluates the checks of a drill while the learner works. Each has its own schedule, so one that waits for a timeout delays no other. */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type CheckSpec, evaluate } from "../checks/evaluate.ts";
 import type { Eyes } from "../checks/eyes.ts";
 import type { CheckOutcome } from "./score.ts";

@@ -3,11 +3,11 @@
  */
 import type { Program } from "../../programs/program.ts";
 import { createLab, type Lab, type SpawnMember } from "../../lab/index.ts";
-import type { SetupStep } from "../../lab/contract/drills.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { runScript } from "../../hosts/shell/script-runner.ts";
-import type { ShellTerminal } from "../../hosts/shell/terminal.ts";
-import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
+import type { SetupStep } from "../../contract/drills.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { runScript } from "../../userland/script-runner.ts";
+import type { ShellTerminal } from "../../userland/terminal.ts";
+import { CapturingTerminal } from "../../userland/terminal.ts";
 import { ChaosDay } from "../chaos/day.ts";
 import { planChaos } from "../chaos/plan.ts";
 import type { AccessControl } from "../checks/access-control.ts";
@@ -27,8 +27,8 @@ import type { CommandLine, Report, TimelineLine } from "./report.ts";
 import { type CheckOutcome, score } from "./score.ts";
 import { Watchman } from "./watchman.ts";
 import { Writer } from "./writer.ts";
-import { PLAIN_SHAPE, usualEtcd } from "../../lab/contract/labs.ts";
-import { withOwnKubectl } from "../../hosts/shell/programs.ts";
+import { PLAIN_SHAPE, usualEtcd } from "../../contract/labs.ts";
+import { withOwnKubectl } from "../../userland/programs.ts";
 
 export interface DrillRunOptions {
   readonly library: DrillLibrary;

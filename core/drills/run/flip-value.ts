@@ -1,7 +1,7 @@
 /** Damage for drills: one value in a member's database is changed behind its back, as a bad disk or a bad tool does. */
 import { Database } from "../../etcd/bbolt/database.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
 
 /**
  * Changes the newest value of a key. The member must not run.

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { HostTree } from "../../hosts/files/host-tree.ts";
-import type { UnitStatus } from "../../hosts/shell/world.ts";
+import type { UnitStatus } from "../../userland/world.ts";
 import { parseUnit } from "../../hosts/units/unit-file.ts";
 import { kubeletBootProblem } from "./kubelet-boot.ts";
 

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { partFlags, StartProblem } from "../../hosts/control-plane/flags.ts";
 import type { FileTree } from "../../hosts/files/host-tree.ts";
 import { kubeletSettings, toleratesSwap } from "../../hosts/kubelet/settings.ts";
-import { listedSwaps } from "../../hosts/shell/kernel/settings.ts";
+import { listedSwaps } from "../../userland/kernel/settings.ts";
 import type { ServiceManager } from "../../hosts/units/service-manager.ts";
 import { expandWords, parseEnvironmentFile } from "../../hosts/units/unit-file.ts";
 

@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { type SnapshotStatus, snapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import type { Lab } from "../../lab/index.ts";
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
-import { ShellSession } from "../../hosts/shell/shell-session.ts";
-import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
-import { type ProcessRow, UnitError, type UnitStatus } from "../../hosts/shell/world.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import { ShellSession } from "../../userland/shell-session.ts";
+import { CapturingTerminal } from "../../userland/terminal.ts";
+import { type ProcessRow, UnitError, type UnitStatus } from "../../userland/world.ts";
 import type { ChaosState, CommandResult, Eyes, FolderEntry, MemberRow, MemberStatus } from "../checks/eyes.ts";
 import type { AccessControl } from "../checks/access-control.ts";
 import type { Availability } from "./availability.ts";
@@ -21,7 +21,7 @@ import { memberExposures, observeAccessControl } from "./observe-access-control.
 import type { Ledger } from "./ledger.ts";
 import type { MemberHistory, MemberStart } from "./member-history.ts";
 import { clientOf } from "./host-client.ts";
-import { withOwnKubectl } from "../../hosts/shell/programs.ts";
+import { withOwnKubectl } from "../../userland/programs.ts";
 
 const ASK_MS = 2500;
 /** kubectl of a check keeps to itself: what a learner follows through the control plane is his own. */

@@ -2,7 +2,7 @@
  * What the workload wrote, and what of it was acknowledged, when and by which cluster. From it come the two numbers of a recovery:
  * RPO, the acknowledged writes that are lost, by name, and RTO, the time in which writes failed. Pure: times are handed in.
  */
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { type Availability, type Outage, outagesOf } from "./availability.ts";
 
 export interface Write {

@@ -2,9 +2,9 @@
 import { X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import type { ShellHost } from "../../hosts/shell/world.ts";
-import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
-import { expiredCopy } from "../../ground/tls/expired-copy.ts";
+import type { ShellHost } from "../../userland/world.ts";
+import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { expiredCopy } from "../../base/tls/expired-copy.ts";
 
 const FOLDER = "/etc/etcd/pki";
 const AUTHORITY_DAYS = 3650;

@@ -1,7 +1,7 @@
 /** What is left of a drill when it is over: the debrief's contents, as data. */
 import type { FaultStory } from "../chaos/day.ts";
 import type { DangerName } from "../format/drill.ts";
-import type { DrillService } from "../../lab/contract/drills.ts";
+import type { DrillService } from "../../contract/drills.ts";
 import type { Outage } from "./availability.ts";
 import type { Danger } from "./dangers.ts";
 import type { CheckOutcome } from "./score.ts";

@@ -2,8 +2,8 @@
 import { createHash } from "node:crypto";
 import { type Dirent, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { statAt } from "../../ground/platform/node/in-the-way.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { statAt } from "../../base/platform/node/in-the-way.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { HostPath } from "../format/drill.ts";
 import { type Danger, DangerWatch, type HostSight, type Sight } from "./dangers.ts";

@@ -1,6 +1,6 @@
 /** The workload: writes one key after the other through our client, at one member and then the next, and keeps the ledger. */
 import type { Client } from "../../etcd/client/index.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import { Ledger } from "./ledger.ts";
 
 export interface WriterOptions {

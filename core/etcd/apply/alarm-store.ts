@@ -1,6 +1,6 @@
 /** Alarms raised in the cluster, by type and member, kept in bucket `alarm` (etcd server/etcdserver/api/v3alarm). */
 import type { Backend } from "../backend/backend.ts";
-import { AlarmMember, AlarmType } from "../../ground/proto/gen/etcdserverpb.ts";
+import { AlarmMember, AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
 
 const noValue = Buffer.alloc(0);
 

@@ -2,8 +2,8 @@
 import type { AuthStore } from "../auth/auth-store.ts";
 import type { AuthInfo } from "../auth/tokens.ts";
 import { keyBytes } from "../mvcc/key-range.ts";
-import type { DeleteRangeRequest, PutRequest, RequestOp, TxnRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import type { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
+import type { DeleteRangeRequest, PutRequest, RequestOp, TxnRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 
 /** Keys attached to leases, as the lessor knows them. */
 export interface LeasedKeys {

@@ -1,9 +1,9 @@
 /** Requests about users, roles and auth itself, out of the log (etcd server/etcdserver/apply: apply.go, apply_auth.go). */
 import type { AuthStore } from "../auth/auth-store.ts";
 import type { AuthInfo } from "../auth/tokens.ts";
-import type { Permission } from "../../ground/proto/gen/authpb.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import type { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
+import type { Permission } from "../../base/proto/gen/authpb.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 
 export type AuthResponse =
   | pb.AuthEnableResponse

@@ -1,8 +1,8 @@
 /** Compares of a transaction (etcd server/etcdserver/txn, applyCompare). */
 import type { ReadView } from "../mvcc/api.ts";
-import { Compare_CompareResult, Compare_CompareTarget, type Compare } from "../../ground/proto/gen/etcdserverpb.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+import { Compare_CompareResult, Compare_CompareTarget, type Compare } from "../../base/proto/gen/etcdserverpb.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 
 /** What a key that does not exist looks like to a compare. */
 const absent = KeyValue.create();

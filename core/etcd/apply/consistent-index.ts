@@ -5,7 +5,7 @@
 import type { Backend } from "../backend/backend.ts";
 import { readNumber64 } from "../backend/number-record.ts";
 import { saveConfState, type Put } from "../membership/cluster-records.ts";
-import type { ConfState } from "../../ground/proto/gen/raftpb.ts";
+import type { ConfState } from "../../base/proto/gen/raftpb.ts";
 
 const indexKey = Buffer.from("consistent_index");
 const termKey = Buffer.from("term");

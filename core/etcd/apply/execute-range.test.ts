@@ -3,7 +3,7 @@ import { Lessor } from "../lease/lessor.ts";
 import { openStore, type MvccStore } from "../mvcc/store.ts";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
-import { RangeRequest, RangeRequest_SortOrder as Order, RangeRequest_SortTarget as Target } from "../../ground/proto/gen/etcdserverpb.ts";
+import { RangeRequest, RangeRequest_SortOrder as Order, RangeRequest_SortTarget as Target } from "../../base/proto/gen/etcdserverpb.ts";
 import { executeRange } from "./execute-range.ts";
 
 async function filledStore(): Promise<MvccStore> {

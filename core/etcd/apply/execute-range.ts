@@ -1,8 +1,8 @@
 /** Range as the API means it: filters, sorting, limit and count over what the store finds (etcd server/etcdserver/txn). */
 import type { RangeOptions, RangeResult, ReadView } from "../mvcc/api.ts";
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { RangeRequest_SortOrder, RangeRequest_SortTarget, RangeResponse, ResponseHeader, type RangeRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { RangeRequest_SortOrder, RangeRequest_SortTarget, RangeResponse, ResponseHeader, type RangeRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 
 /**
  * @returns a response whose header holds the revision only; a large one is filled when the view has read it

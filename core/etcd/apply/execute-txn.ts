@@ -3,8 +3,8 @@
  * anything written, under one revision (etcd server/etcdserver/txn).
  */
 import type { ReadView, WriteTransaction } from "../mvcc/api.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
-import type { DeleteRangeResponse, PutResponse, TxnResponse } from "../../ground/proto/gen/etcdserverpb.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
+import type { DeleteRangeResponse, PutResponse, TxnResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import {
   ResponseHeader,
   ResponseOp,
@@ -13,9 +13,9 @@ import {
   type RangeRequest,
   type RequestOp,
   type TxnRequest,
-} from "../../ground/proto/gen/etcdserverpb.ts";
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 import { comparesHold } from "./compare.ts";
 import { executeRange } from "./execute-range.ts";
 

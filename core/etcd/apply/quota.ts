@@ -1,7 +1,7 @@
 /** The space quota: what a request will roughly add, against the size of the database (etcd server/storage/quota.go). */
 import type { Backend } from "../backend/backend.ts";
-import type { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
-import type { PutRequest, RequestOp, TxnRequest } from "../../ground/proto/gen/etcdserverpb.ts";
+import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import type { PutRequest, RequestOp, TxnRequest } from "../../base/proto/gen/etcdserverpb.ts";
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024;
 const LEASE_BYTES = 64;

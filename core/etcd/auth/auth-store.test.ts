@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { Permission, Permission_Type } from "../../ground/proto/gen/authpb.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { Permission, Permission_Type } from "../../base/proto/gen/authpb.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { AuthStore } from "./auth-store.ts";
 import { SimpleTokens } from "./simple-tokens.ts";
 

@@ -3,9 +3,9 @@
  * members: each counts the auth revision up and is written through to the backend, and questions are answered from memory.
  */
 import type { Backend } from "../backend/backend.ts";
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { Permission, Permission_Type, type Role, UserAddOptions, type User } from "../../ground/proto/gen/authpb.ts";
-import type * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { Permission, Permission_Type, type Role, UserAddOptions, type User } from "../../base/proto/gen/authpb.ts";
+import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { isValidRange, KeyRanges, rangeOf } from "./key-ranges.ts";
 import { deleteRole, deleteUser, readEnabled, readRevision, readRoles, readUsers, saveEnabled, saveRevision, saveRole, saveUser } from "./records.ts";
 import type { AuthInfo, Tokens } from "./tokens.ts";

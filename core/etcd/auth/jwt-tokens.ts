@@ -2,8 +2,8 @@
  * JSON web tokens (RFC 7519; etcd server/auth/jwt.go): the user and the auth revision, signed. Nothing is kept: a token
  * ends with its time, or with the next change to users and roles, whose revision it does not have.
  */
-import type { Clock } from "../../ground/platform/clock.ts";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
 import type { JwtKey } from "./jwt-key.ts";
 import type { AuthInfo, Tokens } from "./tokens.ts";
 

@@ -1,8 +1,8 @@
 /** Users, roles and switches as they stand in the buckets `auth`, `authUsers` and `authRoles` (etcd server/storage/schema/auth*.go). */
 import type { Backend, BackendReader, BucketName } from "../backend/backend.ts";
 import { readNumber64 } from "../backend/number-record.ts";
-import { Role, User } from "../../ground/proto/gen/authpb.ts";
-import type { Codec } from "../../ground/proto/wire.ts";
+import { Role, User } from "../../base/proto/gen/authpb.ts";
+import type { Codec } from "../../base/proto/wire.ts";
 
 const enabledKey = Buffer.from("authEnabled");
 const revisionKey = Buffer.from("authRevision");

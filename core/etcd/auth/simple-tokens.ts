@@ -2,8 +2,8 @@
  * Simple tokens (etcd server/auth/simple_token.go): 16 random letters, a dot, and an index of the log. They live in memory
  * only, on every member alike, and end some time after they were last shown to that member.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { Random } from "../../ground/platform/random.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { Random } from "../../base/platform/random.ts";
 import type { AuthInfo, Tokens } from "./tokens.ts";
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";

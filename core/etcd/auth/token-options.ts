@@ -1,6 +1,6 @@
 /** `--auth-token`: which tokens a member makes (etcd server/auth/store.go: NewTokenProvider, options.go). */
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { Random } from "../../ground/platform/random.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { Random } from "../../base/platform/random.ts";
 import { JwtKeyError, jwtKey } from "./jwt-key.ts";
 import { JwtTokens } from "./jwt-tokens.ts";
 import { SimpleTokens } from "./simple-tokens.ts";

@@ -1,5 +1,5 @@
 /** What stands for a user who has shown a password (etcd server/auth: TokenProvider). */
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 
 /**
  * How many entries before its own a simple token names. 3.5 and later name the one before, as they count an entry only once it is applied.

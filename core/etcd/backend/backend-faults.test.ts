@@ -2,10 +2,10 @@
 import { describe, expect, it } from "vitest";
 import { problemsOf } from "../bbolt/check.ts";
 import { Database } from "../bbolt/database.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { Disk, DiskFile } from "../../ground/platform/disk.ts";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { Disk, DiskFile } from "../../base/platform/disk.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
 import type { Backend } from "./backend.ts";
 import { openBackend } from "./open-backend.ts";
 

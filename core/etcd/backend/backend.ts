@@ -6,7 +6,7 @@
  * which the commit hook writes into the same transaction as the data.
  */
 
-import type { DiskMeters } from "../../ground/platform/meters.ts";
+import type { DiskMeters } from "../../base/platform/meters.ts";
 
 /** Buckets of a 3.6 member, in byte order. */
 export const bucketNames = ["alarm", "auth", "authRoles", "authUsers", "cluster", "key", "lease", "members", "members_removed", "meta"] as const;

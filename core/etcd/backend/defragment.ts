@@ -3,8 +3,8 @@ import type { Bucket } from "../bbolt/bucket.ts";
 import { Database } from "../bbolt/database.ts";
 import { BboltError } from "../bbolt/errors.ts";
 import type { Transaction } from "../bbolt/transaction.ts";
-import type { Disk } from "../../ground/platform/disk.ts";
-import { nextTurn } from "../../ground/platform/next-turn.ts";
+import type { Disk } from "../../base/platform/disk.ts";
+import { nextTurn } from "../../base/platform/next-turn.ts";
 
 const PAIRS_PER_TRANSACTION = 10000;
 const PAIRS_PER_TURN = 1000;

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { problemsOf } from "../bbolt/check.ts";
 import { Database } from "../bbolt/database.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { crc32c } from "../../ground/platform/crc32c.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
 import { type Backend, bucketNames } from "./backend.ts";
 import { openBackend } from "./open-backend.ts";
 

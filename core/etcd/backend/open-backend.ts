@@ -5,14 +5,14 @@ import { Database } from "../bbolt/database.ts";
 import { BboltError } from "../bbolt/errors.ts";
 import { BUCKET_FLAG, type Page } from "../bbolt/page.ts";
 import type { Transaction } from "../bbolt/transaction.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { crc32c } from "../../ground/platform/crc32c.ts";
-import type { Disk, HeldLock } from "../../ground/platform/disk.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
+import type { Disk, HeldLock } from "../../base/platform/disk.ts";
 import { type Backend, type BackendOptions, type BackendSnapshot, type BucketName, bucketNames, type KeyValuePair, type PairVisitor } from "./backend.ts";
 import { copyCompactly } from "./defragment.ts";
 import { hotCopy } from "./hot-copy.ts";
 import { mergedRange } from "./merged-range.ts";
-import { nextTurn } from "../../ground/platform/next-turn.ts";
+import { nextTurn } from "../../base/platform/next-turn.ts";
 import { WriteBuffer } from "./write-buffer.ts";
 
 const nameBytes = new Map(bucketNames.map((name) => [name, Buffer.from(name)] as const));

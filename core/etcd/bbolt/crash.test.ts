@@ -1,7 +1,7 @@
 /** Power cuts at every change of the disk, with unsynced writes kept, lost or torn: the last commit, or the one before, is found. */
 import { describe, expect, it } from "vitest";
-import { type Random, seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
+import { type Random, seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
 import { everything, type NamedPair, problemsOf } from "./check.ts";
 import { Database, type DatabaseOptions } from "./database.ts";
 import type { Transaction } from "./transaction.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
 import type { Bucket } from "./bucket.ts";
 import type { Cursor } from "./cursor.ts";
 import { Database } from "./database.ts";

@@ -1,7 +1,7 @@
 /** Damaged files: the right content or a refusal that names the place, never a wrong answer, never an endless loop. */
 import { beforeAll, describe, expect, it } from "vitest";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
 import { everything, problemsOf } from "./check.ts";
 import { Database } from "./database.ts";
 import { BboltError } from "./errors.ts";

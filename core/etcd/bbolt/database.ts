@@ -2,7 +2,7 @@
  * A bbolt database file: opening, making, growing, committing (bbolt db.go). Format and order of writes are bbolt's; what is
  * not: pages are read, not mapped, and damage is refused with a BboltError where bbolt panics.
  */
-import type { Disk, DiskFile, HeldLock } from "../../ground/platform/disk.ts";
+import type { Disk, DiskFile, HeldLock } from "../../base/platform/disk.ts";
 import { BboltError, damaged } from "./errors.ts";
 import { decodeFreelist, Freelist, spansOf } from "./freelist.ts";
 import { findMeta } from "./find-meta.ts";

@@ -1,5 +1,5 @@
 /** Finds the current meta page of a file whose page size is not known yet (bbolt db.go, getPageSize and meta). */
-import type { DiskFile } from "../../ground/platform/disk.ts";
+import type { DiskFile } from "../../base/platform/disk.ts";
 import { BboltError } from "./errors.ts";
 import { type BadMeta, decodeMetaPage, isBadMeta, type Meta, META_BYTES } from "./meta.ts";
 import { PAGE_HEADER_BYTES } from "./page.ts";

@@ -1,5 +1,5 @@
 /** A new database file: two metas, an empty freelist, an empty root leaf (bbolt db.go, init). */
-import type { DiskFile } from "../../ground/platform/disk.ts";
+import type { DiskFile } from "../../base/platform/disk.ts";
 import { alignedBuffer } from "./bytes.ts";
 import { encodeMetaPage, type Meta } from "./meta.ts";
 import { pageFlags, writePageHeader } from "./page.ts";

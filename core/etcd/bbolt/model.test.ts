@@ -1,8 +1,8 @@
 /** The database against a plain map, over random transactions, readers and reopenings, with the check clean at every commit. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
 import type { Bucket } from "./bucket.ts";
 import { everything, problemsOf } from "./check.ts";
 import { Database, type DatabaseOptions } from "./database.ts";

@@ -4,7 +4,7 @@
  * A page that is part of a snapshot does not change while the snapshot is open; pages written by a commit take the place of
  * what was cached under their number.
  */
-import type { DiskFile } from "../../ground/platform/disk.ts";
+import type { DiskFile } from "../../base/platform/disk.ts";
 import { alignedBuffer } from "./bytes.ts";
 import { damaged } from "./errors.ts";
 import { openPage, type Page, PAGE_HEADER_BYTES, readPageHeader } from "./page.ts";

@@ -2,7 +2,7 @@
  * Finds every page that the trees of a database use, which is how free pages are known when no freelist is stored, as etcd
  * leaves it on Linux (bbolt db.go, freepages). Level by level, neighbours in one read; every page is checked on the way.
  */
-import type { DiskFile } from "../../ground/platform/disk.ts";
+import type { DiskFile } from "../../base/platform/disk.ts";
 import { decodeBucketHeader } from "./bucket.ts";
 import { alignedBuffer } from "./bytes.ts";
 import { damaged } from "./errors.ts";

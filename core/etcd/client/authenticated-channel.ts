@@ -2,7 +2,7 @@
  * A channel whose calls carry a user's token (etcd client/v3: retry_interceptor.go). A call that is refused for its token
  * goes again with a new one; a stream begins with a new one, since it may have been waited with for long.
  */
-import type { MethodInfo } from "../../ground/proto/wire.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream } from "./channel.ts";
 import type { Credentials } from "./credentials.ts";
 import { laterStream } from "./later-stream.ts";

@@ -3,8 +3,8 @@
  * connection, calls go round those that stand, and what is lost is dialled again with growing pauses. The member whose turn it is has
  * a few milliseconds' start before the others are dialled, so that a short command costs one connection and never waits for a slow member.
  */
-import { Code, StatusError } from "../../ground/proto/errors.ts";
-import type { MethodInfo } from "../../ground/proto/wire.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream, MemberChannel } from "./channel.ts";
 import { ConnectionError } from "./connection-error.ts";
 import { laterStream } from "./later-stream.ts";

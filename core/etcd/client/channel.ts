@@ -1,7 +1,7 @@
 /**
  * The client's side of gRPC, whichever the carrier: one channel to one endpoint.
  */
-import type { Codec, MethodInfo } from "../../ground/proto/wire.ts";
+import type { Codec, MethodInfo } from "../../base/proto/wire.ts";
 
 export interface CallOptions {
   readonly metadata?: Readonly<Record<string, string>>;

@@ -1,6 +1,6 @@
 /** Typed calls over a Channel: one method for each unary call of the client API, and the three streams. */
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import type { MethodInfo } from "../../ground/proto/wire.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream } from "./channel.ts";
 
 /** Requests are given in part: what is left out has proto's default. */

@@ -1,4 +1,4 @@
-import { Code, StatusError } from "../../ground/proto/errors.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
 
 /** No answer, because the connection failed. `sent` false: the server cannot have seen the call, so it may be repeated. */
 export class ConnectionError extends StatusError {

@@ -1,6 +1,6 @@
 /** A user's password and the token that was got for it, shared by all channels of one client (etcd client/v3: getToken). */
-import { EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { AuthService } from "../../ground/proto/gen/etcdserverpb.ts";
+import { EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { AuthService } from "../../base/proto/gen/etcdserverpb.ts";
 import type { CallOptions, Channel } from "./channel.ts";
 
 export interface User {

@@ -1,8 +1,8 @@
 /** Where a channel dials: etcd's client endpoints, `https://host:port`, `http://...`, bare `host:port` or `unix:path`. */
-import { goError } from "../../ground/platform/system-words.ts";
+import { goError } from "../../base/platform/system-words.ts";
 import { type NetConnectOpts } from "node:net";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import { tlsErrorText } from "../../ground/tls/tls-words.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import { tlsErrorText } from "../../base/tls/tls-words.ts";
 
 type Address = { readonly host: string; readonly port: number } | { readonly path: string };
 

@@ -1,6 +1,6 @@
 /** One watch as a sequence of responses, over however many connections that takes. */
-import type { StatusError } from "../../ground/proto/errors.ts";
-import type { WatchCreateRequest, WatchResponse } from "../../ground/proto/gen/etcdserverpb.ts";
+import type { StatusError } from "../../base/proto/errors.ts";
+import type { WatchCreateRequest, WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Channel } from "./channel.ts";
 import { Watches } from "./watches.ts";
 

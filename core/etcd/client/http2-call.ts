@@ -1,11 +1,11 @@
 /** One call on an HTTP/2 stream: requests framed, responses cut, and the status found wherever it came. */
 import { STATUS_CODES } from "node:http";
-import type { HeaderList } from "../../ground/h2/header-field.ts";
-import { ErrorCode, errorName } from "../../ground/h2/protocol.ts";
-import type { Stream, StreamHandler } from "../../ground/h2/stream.ts";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
-import { codeOfHttpStatus, codeOfNumber, codeOfReset, decodeStatusMessage, Deframer } from "../../ground/proto/grpc.ts";
-import type { MethodInfo } from "../../ground/proto/wire.ts";
+import type { HeaderList } from "../../base/h2/header-field.ts";
+import { ErrorCode, errorName } from "../../base/h2/protocol.ts";
+import type { Stream, StreamHandler } from "../../base/h2/stream.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
+import { codeOfHttpStatus, codeOfNumber, codeOfReset, decodeStatusMessage, Deframer } from "../../base/proto/grpc.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, ClientStream } from "./channel.ts";
 import { ConnectionError } from "./connection-error.ts";
 import type { Http2Session } from "./http2-session.ts";

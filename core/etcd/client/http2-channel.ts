@@ -4,14 +4,14 @@
  */
 import { connect as connectSocket, type NetConnectOpts, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { type AddressBook, plainAddressBook } from "../../ground/platform/address-book.ts";
-import type { Pairs } from "../../ground/h2/hpack-encoder.ts";
-import type { StreamHandler } from "../../ground/h2/stream.ts";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
-import { formatTimeout } from "../../ground/proto/grpc.ts";
-import type { MethodInfo } from "../../ground/proto/wire.ts";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
-import { noTls } from "../../ground/tls/tls-info.ts";
+import { type AddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
+import type { Pairs } from "../../base/h2/hpack-encoder.ts";
+import type { StreamHandler } from "../../base/h2/stream.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
+import { formatTimeout } from "../../base/proto/grpc.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
+import { noTls } from "../../base/tls/tls-info.ts";
 import { Http2Call, type Opened } from "./http2-call.ts";
 import type { CallOptions, ClientStream, MemberChannel } from "./channel.ts";
 import { ConnectionError } from "./connection-error.ts";

@@ -1,10 +1,10 @@
-/** One HTTP/2 connection of a client: the state machine of `core/ground/h2` on a socket, with keepalive and streams that wait for room. */
+/** One HTTP/2 connection of a client: the state machine of `core/base/h2` on a socket, with keepalive and streams that wait for room. */
 import type { Duplex } from "node:stream";
-import { Connection, type ConnectionEvents } from "../../ground/h2/connection.ts";
-import type { Pairs } from "../../ground/h2/hpack-encoder.ts";
-import type { ConnectionFault } from "../../ground/h2/protocol.ts";
-import { type LinkEvents, SocketLink } from "../../ground/h2/socket-link.ts";
-import type { Stream, StreamHandler } from "../../ground/h2/stream.ts";
+import { Connection, type ConnectionEvents } from "../../base/h2/connection.ts";
+import type { Pairs } from "../../base/h2/hpack-encoder.ts";
+import type { ConnectionFault } from "../../base/h2/protocol.ts";
+import { type LinkEvents, SocketLink } from "../../base/h2/socket-link.ts";
+import type { Stream, StreamHandler } from "../../base/h2/stream.ts";
 
 /** What a single stream may have in flight towards us; the connection gets eight times that. With less, a snapshot's two ends take turns. */
 const STREAM_WINDOW_BYTES = 4 << 20;

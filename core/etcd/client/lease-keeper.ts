@@ -1,8 +1,8 @@
 /** A lease kept alive over however many connections that takes (etcd client/v3/lease.go: KeepAlive). */
-import { Code, StatusError } from "../../ground/proto/errors.ts";
-import { LeaseKeepAliveRequest, type LeaseKeepAliveResponse, LeaseService } from "../../ground/proto/gen/etcdserverpb.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
+import { LeaseKeepAliveRequest, type LeaseKeepAliveResponse, LeaseService } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Channel, ClientStream } from "./channel.ts";
-import { pause } from "../../ground/platform/pause.ts";
+import { pause } from "../../base/platform/pause.ts";
 
 /** Pause before a stream is opened again, and least pause between two renewals, ms. */
 const PAUSE_MS = 500;

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { createServer as createTcp, type Server as TcpServer } from "node:net";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { Code, EtcdError } from "../../ground/proto/errors.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import { Code, EtcdError } from "../../base/proto/errors.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { type ClientService, serveClients } from "../rpc/serve-clients.ts";
 import { MemoryServer } from "../rpc/testing/memory-server.ts";
 import { Client, ConnectionError, connectPatiently, type FailedTry, follow, keepLease, renewLease, Watches } from "./index.ts";

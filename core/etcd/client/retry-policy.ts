@@ -1,5 +1,5 @@
 /** Which failed calls etcd's client makes again (client/v3: retry.go, retry_interceptor.go). */
-import { Code, EtcdError, type StatusError } from "../../ground/proto/errors.ts";
+import { Code, EtcdError, type StatusError } from "../../base/proto/errors.ts";
 
 /** Calls that do no harm when they are made twice ("repeatable" in etcd's client); all others are never sent twice. */
 const REPEATABLE: ReadonlySet<string> = new Set([

@@ -1,6 +1,6 @@
 /** A channel that makes failed calls again where that is safe, with a pause after each round over a quorum (client/v3: retry_interceptor.go). */
-import { StatusError } from "../../ground/proto/errors.ts";
-import type { MethodInfo } from "../../ground/proto/wire.ts";
+import { StatusError } from "../../base/proto/errors.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream } from "./channel.ts";
 import { mayRepeat } from "./retry-policy.ts";
 

@@ -2,7 +2,7 @@
  * Watches on the members that outlive their connections (etcd client/v3/watch.go): many watchers on one stream, and after the
  * stream broke all of them on a new one, each from the revision after the last that it saw.
  */
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import {
   WatchCancelRequest,
   WatchCreateRequest,
@@ -10,7 +10,7 @@ import {
   WatchRequest,
   type WatchResponse,
   WatchService,
-} from "../../ground/proto/gen/etcdserverpb.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
 import type { Channel, ClientStream } from "./channel.ts";
 
 /** Told one after the other: the next is read when the promise of the last is done. */

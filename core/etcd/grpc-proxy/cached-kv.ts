@@ -1,6 +1,6 @@
 /** Keys through the cache (etcd server/proxy/grpcproxy/kv.go): answers as bytes, as they go to the client. */
 import type { CallOptions } from "../client/index.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import {
   type CompactionRequest,
   type CompactionResponse,
@@ -14,8 +14,8 @@ import {
   type ResponseOp,
   type TxnRequest,
   type TxnResponse,
-} from "../../ground/proto/gen/etcdserverpb.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 import type { Kv } from "./kv.ts";
 import { RangeCache, type Ticket } from "./range-cache.ts";
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Client, type ClientStream, connect } from "../client/index.ts";
-import { Code } from "../../ground/proto/errors.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import { Code } from "../../base/proto/errors.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { type ClientService, serveClients } from "../rpc/serve-clients.ts";
 import { MemoryServer } from "../rpc/testing/memory-server.ts";
 import { type ProxyOptions, type RunningProxy, startProxy } from "./serve-proxy.ts";

@@ -4,8 +4,8 @@
  * outlive its client (etcd's proxy goes on for up to a TTL).
  */
 import type { Channel, ClientStream } from "../client/index.ts";
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { type LeaseKeepAliveRequest, type LeaseKeepAliveResponse, LeaseService } from "../../ground/proto/gen/etcdserverpb.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { type LeaseKeepAliveRequest, type LeaseKeepAliveResponse, LeaseService } from "../../base/proto/gen/etcdserverpb.ts";
 
 /** Pause before the stream is opened again, ms; etcd's client: 500. */
 const REOPEN_MS = 500;

@@ -1,7 +1,7 @@
 /** A part of the keys under a prefix (etcd client/v3/namespace): where a client's keys are, and what it is told of them. */
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 
 export interface KeyInterval {
   readonly key: Buffer;

@@ -1,6 +1,6 @@
 /** What the proxy asks of a key-value store; its layers (namespace, ordering, leasing) stand on each other by it. */
 import type { CallOptions, Channel } from "../client/index.ts";
-import { Code, EtcdError, goErrorText, StatusError } from "../../ground/proto/errors.ts";
+import { Code, EtcdError, goErrorText, StatusError } from "../../base/proto/errors.ts";
 import {
   type CompactionRequest,
   type CompactionResponse,
@@ -15,7 +15,7 @@ import {
   RangeRequest_SortTarget as SortTarget,
   type TxnRequest,
   type TxnResponse,
-} from "../../ground/proto/gen/etcdserverpb.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
 
 export interface Kv {
   range(request: RangeRequest, options: CallOptions): Promise<RangeResponse>;

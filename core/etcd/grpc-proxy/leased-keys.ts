@@ -10,8 +10,8 @@ import {
   type RangeRequest,
   type RangeResponse,
   type ResponseHeader,
-} from "../../ground/proto/gen/etcdserverpb.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 
 /** How long a key that was given back is left to others, ms. */
 const LEFT_ALONE_MS = 2000;

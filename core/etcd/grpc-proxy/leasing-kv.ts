@@ -7,7 +7,7 @@
  * with a lease gives the key back, because it may then vanish by itself; and a comparison with an absent key is judged as members do.
  */
 import type { CallOptions } from "../client/index.ts";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
 import {
   type CompactionRequest,
   type CompactionResponse,
@@ -25,9 +25,9 @@ import {
   type ResponseOp,
   TxnRequest,
   type TxnResponse,
-} from "../../ground/proto/gen/etcdserverpb.ts";
-import { Event_EventType, type KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
+import { Event_EventType, type KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 import { type KeyInterval, KeySpace } from "./key-space.ts";
 import type { Kv } from "./kv.ts";
 import { answerOf, holds, LEASED_KEYS_MAX, LeasedKeys, nameOf } from "./leased-keys.ts";

@@ -3,10 +3,10 @@
  * It counts as lost here before the members can take it for lost: time runs from when a renewal was asked for.
  */
 import { type Channel } from "../client/index.ts";
-import { LeaseService } from "../../ground/proto/gen/etcdserverpb.ts";
+import { LeaseService } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Log } from "../server/log.ts";
 import type { KeepAlives } from "./keep-alives.ts";
-import { pause } from "../../ground/platform/pause.ts";
+import { pause } from "../../base/platform/pause.ts";
 
 /** etcd's default */
 const TTL_SECONDS = 60;

@@ -1,7 +1,7 @@
 /** Two proxies that own keys under the same prefix, before one member: who owns what, and that nobody ever reads what is old. */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../client/index.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { type ClientService, serveClients } from "../rpc/serve-clients.ts";
 import { MemoryServer } from "../rpc/testing/memory-server.ts";
 import { type ProxyOptions, startProxy } from "./serve-proxy.ts";

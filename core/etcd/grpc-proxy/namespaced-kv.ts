@@ -1,6 +1,6 @@
 /** `--namespace`: every key of a request gets the prefix, every key of an answer loses it (etcd client/v3/namespace/kv.go). */
 import type { CallOptions } from "../client/index.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import type {
   CompactionRequest,
   CompactionResponse,
@@ -14,8 +14,8 @@ import type {
   ResponseOp,
   TxnRequest,
   TxnResponse,
-} from "../../ground/proto/gen/etcdserverpb.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 import type { KeySpace } from "./key-space.ts";
 import { asClientError, type Kv } from "./kv.ts";
 

@@ -3,7 +3,7 @@
  * client/v3/ordering). A member that is behind is passed over for the next one in turn.
  */
 import type { CallOptions } from "../client/index.ts";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
 import type {
   CompactionRequest,
   CompactionResponse,
@@ -16,7 +16,7 @@ import type {
   ResponseHeader,
   TxnRequest,
   TxnResponse,
-} from "../../ground/proto/gen/etcdserverpb.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
 import type { Kv } from "./kv.ts";
 
 /** How often each member is asked, on the average, before it is given up. */

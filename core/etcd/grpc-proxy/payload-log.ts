@@ -1,9 +1,9 @@
 /** `--experimental-enable-grpc-logging`: every request and answer in the log (go-grpc-middleware's payload interceptors). */
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import { ElectionService } from "../../ground/proto/gen/v3electionpb.ts";
-import { LockService } from "../../ground/proto/gen/v3lockpb.ts";
-import { toJson } from "../../ground/proto/json.ts";
-import { type Codec, type MethodInfo, WireError } from "../../ground/proto/wire.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import { ElectionService } from "../../base/proto/gen/v3electionpb.ts";
+import { LockService } from "../../base/proto/gen/v3lockpb.ts";
+import { toJson } from "../../base/proto/json.ts";
+import { type Codec, type MethodInfo, WireError } from "../../base/proto/wire.ts";
 import { pathOf } from "../rpc/service-builder.ts";
 import type { BidirectionalCall, Handler, ServiceTable, StreamCall } from "../rpc/service.ts";
 import type { Log } from "../server/log.ts";

@@ -1,6 +1,6 @@
 /** /proxy/metrics (etcd server/proxy/grpcproxy/metrics.go): what the cache and the shared watches save, calls, and the process. */
-import { Code } from "../../ground/proto/errors.ts";
-import type { Routes } from "../rpc/carrier/route.ts";
+import { Code } from "../../base/proto/errors.ts";
+import type { Routes } from "../rpc/grpc/route.ts";
 import type { Http1Server } from "../rpc/http/http1-server.ts";
 import { answer } from "../rpc/http/reply.ts";
 import { exposition, EXPOSITION_TYPE } from "../rpc/metrics/exposition.ts";

@@ -4,11 +4,11 @@
  */
 import { hostname } from "node:os";
 import { type Channel, ConnectionError } from "../client/index.ts";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import { ElectionService } from "../../ground/proto/gen/v3electionpb.ts";
-import { LockService } from "../../ground/proto/gen/v3lockpb.ts";
-import { type Codec, type MethodInfo, WireError } from "../../ground/proto/wire.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import { ElectionService } from "../../base/proto/gen/v3electionpb.ts";
+import { LockService } from "../../base/proto/gen/v3lockpb.ts";
+import { type Codec, type MethodInfo, WireError } from "../../base/proto/wire.ts";
 import { pathOf } from "../rpc/service-builder.ts";
 import type { Call, Handler, ServiceTable } from "../rpc/service.ts";
 import type { Log } from "../server/log.ts";

@@ -3,7 +3,7 @@
  * What is written through this proxy takes the answers that it touches out, and keeps those out that were asked for before and
  * come after; what is written past it does not, so an answer may be old, which is what serializable reads bargain for.
  */
-import type { RangeRequest } from "../../ground/proto/gen/etcdserverpb.ts";
+import type { RangeRequest } from "../../base/proto/gen/etcdserverpb.ts";
 
 /** etcd's bound of answers. */
 const ENTRIES_MAX = 2048;

@@ -5,9 +5,9 @@
  */
 import { hostname } from "node:os";
 import type { Channel } from "../client/index.ts";
-import { LeaseService, Member, PutRequest, RangeRequest, RequestOp, TxnRequest, type WatchResponse } from "../../ground/proto/gen/etcdserverpb.ts";
-import { Event_EventType } from "../../ground/proto/gen/mvccpb.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
+import { LeaseService, Member, PutRequest, RangeRequest, RequestOp, TxnRequest, type WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import { Event_EventType } from "../../base/proto/gen/mvccpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import type { Log } from "../server/log.ts";
 import type { KeepAlives } from "./keep-alives.ts";
 import type { Kv } from "./kv.ts";

@@ -5,18 +5,18 @@
 import type { Socket } from "node:net";
 import type { AgentOptions } from "node:https";
 import { type Channel, type ChannelOptions, connect, ConnectionError } from "../client/index.ts";
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { ClusterService, RangeRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import { type HostAddressBook, plainAddressBook } from "../../ground/platform/address-book.ts";
-import { routesOf } from "../rpc/carrier/route.ts";
-import { Carrier } from "../rpc/carrier/carrier.ts";
-import type { KeepaliveLimits } from "../rpc/carrier/ping-guard.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { ClusterService, RangeRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import { type HostAddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
+import { routesOf } from "../rpc/grpc/route.ts";
+import { Carrier } from "../rpc/grpc/carrier.ts";
+import type { KeepaliveLimits } from "../rpc/grpc/ping-guard.ts";
 import { bindClients, bindMetrics, type ClientListener } from "../rpc/client-listeners.ts";
 import { Http1Server } from "../rpc/http/http1-server.ts";
 import { addPprof } from "../rpc/http/pprof.ts";
 import type { Log } from "../server/log.ts";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
-import type { TlsInfo } from "../../ground/tls/tls-info.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
+import type { TlsInfo } from "../../base/tls/tls-info.ts";
 import { CachedKv } from "./cached-kv.ts";
 import { KeepAlives } from "./keep-alives.ts";
 import { KeySpace } from "./key-space.ts";
@@ -33,7 +33,7 @@ import { Roster } from "./roster.ts";
 import { Upstream } from "./upstream.ts";
 import { UpstreamWatches } from "./upstream-watches.ts";
 import { Broadcasts } from "./watch-broadcast.ts";
-import { memberRefusal } from "../../ground/platform/stored-addresses.ts";
+import { memberRefusal } from "../../base/platform/stored-addresses.ts";
 
 /** grpc-go's bound of a request; etcd's proxy leaves it as it is. */
 const RECEIVE_BYTES_MAX = 4 * 1024 * 1024;

@@ -1,7 +1,7 @@
 /** The proxy's watches on the members: they outlive connections (`core/etcd/client/watches.ts`), and keys are where the proxy's key space has them. */
 import { type Channel, type Watcher, type WatchListener, Watches } from "../client/index.ts";
-import type { WatchResponse } from "../../ground/proto/gen/etcdserverpb.ts";
-import type { Event } from "../../ground/proto/gen/mvccpb.ts";
+import type { WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import type { Event } from "../../base/proto/gen/mvccpb.ts";
 import type { KeySpace } from "./key-space.ts";
 
 export interface WatchQuestion {

@@ -12,7 +12,7 @@ import {
   type MemberChannel,
   type SharedChannel,
 } from "../client/index.ts";
-import type { MethodInfo } from "../../ground/proto/wire.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
 
 /** A channel that closes when it was retired and nothing runs on it any more. */
 class RetiringChannel implements MemberChannel {

@@ -4,10 +4,10 @@
  * one of the same range can serve gives them up to that. What a watcher has had already it drops itself.
  */
 import type { Watcher } from "../client/index.ts";
-import type { StatusError } from "../../ground/proto/errors.ts";
-import { ResponseHeader, WatchResponse } from "../../ground/proto/gen/etcdserverpb.ts";
-import { type Event, Event_EventType } from "../../ground/proto/gen/mvccpb.ts";
-import { sizeInt, Writer } from "../../ground/proto/wire.ts";
+import type { StatusError } from "../../base/proto/errors.ts";
+import { ResponseHeader, WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import { type Event, Event_EventType } from "../../base/proto/gen/mvccpb.ts";
+import { sizeInt, Writer } from "../../base/proto/wire.ts";
 import type { UpstreamWatches, WatchQuestion } from "./upstream-watches.ts";
 
 /** A broadcast with so many watchers or more is worth its watch. */

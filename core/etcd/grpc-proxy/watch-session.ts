@@ -3,7 +3,7 @@
  * told goes through one bounded queue. A client that does not take what is queued for it is dropped, so that it holds up no other.
  */
 import type { CallOptions } from "../client/index.ts";
-import { Code, EtcdError, goErrorText, StatusError } from "../../ground/proto/errors.ts";
+import { Code, EtcdError, goErrorText, StatusError } from "../../base/proto/errors.ts";
 import {
   RangeRequest,
   ResponseHeader,
@@ -11,8 +11,8 @@ import {
   WatchCreateRequest_FilterType as Filter,
   WatchRequest,
   WatchResponse,
-} from "../../ground/proto/gen/etcdserverpb.ts";
-import { toJson } from "../../ground/proto/json.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
+import { toJson } from "../../base/proto/json.ts";
 import type { BidirectionalCall } from "../rpc/service.ts";
 import type { Log } from "../server/log.ts";
 import { forwardedMetadata } from "./call-options.ts";

@@ -1,6 +1,6 @@
 /** One lease: its time to live, and the keys that hang on it. Times are milliseconds of the monotonic clock. */
-import { EtcdError, type EtcdErrorName } from "../../ground/proto/errors.ts";
-import { Lease as LeaseRecord } from "../../ground/proto/gen/leasepb.ts";
+import { EtcdError, type EtcdErrorName } from "../../base/proto/errors.ts";
+import { Lease as LeaseRecord } from "../../base/proto/gen/leasepb.ts";
 
 export class Lease {
   /** keys attached, one char a byte */

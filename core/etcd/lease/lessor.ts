@@ -5,10 +5,10 @@
 import type { Backend } from "../backend/backend.ts";
 import type { LeaseAttachments, Store } from "../mvcc/api.ts";
 import { keyBytes, keyString } from "../mvcc/key-range.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { firstSorted } from "../../ground/platform/long-lists.ts";
-import { LeaseMeters } from "../../ground/platform/meters.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { firstSorted } from "../../base/platform/long-lists.ts";
+import { LeaseMeters } from "../../base/platform/meters.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import { DueQueue } from "./due-queue.ts";
 import { Lease, leaseKey } from "./lease.ts";
 import { spreadExpiries } from "./spread-expiries.ts";

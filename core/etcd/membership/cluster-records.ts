@@ -4,7 +4,7 @@
  */
 import type { Backend, BucketName } from "../backend/backend.ts";
 import { RecordError } from "../backend/number-record.ts";
-import { ConfState } from "../../ground/proto/gen/raftpb.ts";
+import { ConfState } from "../../base/proto/gen/raftpb.ts";
 import { goJsonProperty, isGoJsonObject, parseGoJson, stringifyGoJson, type GoJson } from "./go-json.ts";
 import { decodeMember, encodeMember, formatId, parseId, type Member } from "./member.ts";
 import { MembershipError } from "./membership-error.ts";

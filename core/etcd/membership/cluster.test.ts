@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { MemoryBackend } from "../mvcc/testing/memory-backend.ts";
-import { EtcdError, type EtcdErrorName } from "../../ground/proto/errors.ts";
-import { ConfChange, ConfChangeType, ConfState } from "../../ground/proto/gen/raftpb.ts";
-import { Request } from "../../ground/proto/gen/v2pb.ts";
+import { EtcdError, type EtcdErrorName } from "../../base/proto/errors.ts";
+import { ConfChange, ConfChangeType, ConfState } from "../../base/proto/gen/raftpb.ts";
+import { Request } from "../../base/proto/gen/v2pb.ts";
 import { Cluster, type MemberChange } from "./cluster.ts";
 import {
   clearMembers,

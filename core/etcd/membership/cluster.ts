@@ -4,8 +4,8 @@
  * already (`shouldApplyV3` false) change nothing but are answered alike.
  */
 import type { Backend } from "../backend/backend.ts";
-import { V2TreeMeters } from "../../ground/platform/meters.ts";
-import { ConfChangeType, type ConfChange } from "../../ground/proto/gen/raftpb.ts";
+import { V2TreeMeters } from "../../base/platform/meters.ts";
+import { ConfChangeType, type ConfChange } from "../../base/proto/gen/raftpb.ts";
 import {
   readClusterVersion,
   readDowngradeInfo,

@@ -1,6 +1,6 @@
 /** Which changes of the membership fit it as it is (server/etcdserver/api/membership/cluster.go, ValidateConfigurationChange). */
-import { EtcdError } from "../../ground/proto/errors.ts";
-import { type ConfChange, ConfChangeType } from "../../ground/proto/gen/raftpb.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
+import { type ConfChange, ConfChangeType } from "../../base/proto/gen/raftpb.ts";
 import { type ConfChangeContext, decodeContext, decodeMember, formatId, type Member } from "./member.ts";
 import { MembershipError } from "./membership-error.ts";
 

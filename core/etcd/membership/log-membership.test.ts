@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ConfChange, ConfChangeType, ConfState, Entry, EntryType, Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import { ConfChange, ConfChangeType, ConfState, Entry, EntryType, Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { logMembership } from "./log-membership.ts";
 import { encodeMember, encodePromotion } from "./member.ts";
 import { encodeV2Snapshot } from "./v2-snapshot.ts";

@@ -2,8 +2,8 @@
  * Who belongs to the cluster by the word of the log alone: its snapshot, and the changes behind it. Raft goes by that and not by the
  * database, which may be another cluster's: etcdctl 3.4 restores a snapshot and leaves the old members in it.
  */
-import { EtcdError } from "../../ground/proto/errors.ts";
-import { ConfChange, ConfChangeType, ConfState, type Entry, EntryType, type Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
+import { ConfChange, ConfChangeType, ConfState, type Entry, EntryType, type Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { readContext, validateChange } from "./conf-changes.ts";
 import type { Member } from "./member.ts";
 import { decodeV2Snapshot } from "./v2-snapshot.ts";

@@ -2,7 +2,7 @@
  * The two v2 requests that 3.4 and 3.5 put bare into the log: a member's attributes and the cluster version (etcd 3.5
  * server/etcdserver/apply_v2.go).
  */
-import { Request } from "../../ground/proto/gen/v2pb.ts";
+import { Request } from "../../base/proto/gen/v2pb.ts";
 import type { Cluster } from "./cluster.ts";
 import { decodeAttributes, encodeAttributes, formatId, parseId, type Attributes } from "./member.ts";
 import { MembershipError } from "./membership-error.ts";

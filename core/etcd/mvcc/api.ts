@@ -5,7 +5,7 @@
  * Range ends as on the wire: empty = the one key, "\0" = everything from the key on, else exclusive.
  */
 import type { Backend } from "../backend/backend.ts";
-import type { Event, KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import type { Event, KeyValue } from "../../base/proto/gen/mvccpb.ts";
 
 export interface RangeOptions {
   /** 0 = no limit */

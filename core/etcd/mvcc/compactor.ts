@@ -4,8 +4,8 @@
  * that one cut short by a crash is resumed. Which records go is known from the index: nothing is scanned.
  */
 import type { Backend } from "../backend/backend.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { StoreMeters } from "../../ground/platform/meters.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { StoreMeters } from "../../base/platform/meters.ts";
 import { encodeRevision, packRevision, unpackMain, unpackSub } from "./revision.ts";
 
 export const scheduledCompactKey = Buffer.from("scheduledCompactRev");

@@ -3,8 +3,8 @@
  * Reads the backend in batches and lets others run between them.
  */
 import type { Backend } from "../backend/backend.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { crc32c } from "../../ground/platform/crc32c.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
 import { encodeRevision, isTombstone, mainOf, subOf, type RevisionSet } from "./revision.ts";
 
 export interface HashRange {

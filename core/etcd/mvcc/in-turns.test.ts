@@ -1,8 +1,8 @@
 import { setImmediate as turn } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import { Lessor } from "../lease/lessor.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 import type { RangeResult, WriteTransaction } from "./api.ts";
 import { openStore } from "./store.ts";
 import { MemoryBackend } from "./testing/memory-backend.ts";

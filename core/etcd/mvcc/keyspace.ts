@@ -4,8 +4,8 @@
  * them or their bytes.
  */
 import type { Backend } from "../backend/backend.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { EMPTY, Writer } from "../../ground/proto/wire.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { EMPTY, Writer } from "../../base/proto/wire.ts";
 import type { KeyList, RangeOptions, RangeResult } from "./api.ts";
 import { KeyIndex } from "./keys/key-index.ts";
 import type { Entry } from "./keys/key-table.ts";

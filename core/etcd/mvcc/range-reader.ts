@@ -1,5 +1,5 @@
 /** Reads ranges for one request, and keeps what is left to read of large ones for later turns of the event loop. */
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import type { RangeOptions, RangeResult } from "./api.ts";
 import type { Keyspace } from "./keyspace.ts";
 

@@ -1,8 +1,8 @@
 /** Reads bucket `key` into memory (etcd server/storage/mvcc/kvstore.go, restore). */
 import type { Backend, BucketName } from "../backend/backend.ts";
 import { RecordError } from "../backend/number-record.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { EMPTY, Reader } from "../../ground/proto/wire.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { EMPTY, Reader } from "../../base/proto/wire.ts";
 import { keyString } from "./key-range.ts";
 import { SUB_MAX } from "./keys/key-table.ts";
 import { Keyspace } from "./keyspace.ts";

@@ -2,11 +2,11 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { Lessor } from "../lease/lessor.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import { openStore, type MvccStore } from "./store.ts";
 import { ManualClock } from "./testing/manual-clock.ts";
 import { MemoryBackend } from "./testing/memory-backend.ts";
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 
 interface Pair {
   readonly value: string;

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { Lessor } from "../lease/lessor.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
-import { crc32c } from "../../ground/platform/crc32c.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { RangeResult } from "./api.ts";
 import { encodeRevision } from "./revision.ts";
 import { openStore, type MvccStore } from "./store.ts";

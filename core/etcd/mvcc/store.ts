@@ -1,10 +1,10 @@
 /** The multi-version store: joins key space, transactions, watch hub, compaction and hash (etcd server/storage/mvcc). */
 import type { Backend, KeyValuePair } from "../backend/backend.ts";
-import { nextTurn } from "../../ground/platform/next-turn.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { StoreMeters } from "../../ground/platform/meters.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
-import type { Event } from "../../ground/proto/gen/mvccpb.ts";
+import { nextTurn } from "../../base/platform/next-turn.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { StoreMeters } from "../../base/platform/meters.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
+import type { Event } from "../../base/proto/gen/mvccpb.ts";
 import type { KvHash, LeaseAttachments, RangeOptions, RangeResult, ReadView, Store, WatchClient, WatcherState, WatchStream, WriteTransaction } from "./api.ts";
 import { CompactionStoppedError, Compactor, DroppedRevisions } from "./compactor.ts";
 import { hashRecords } from "./hash-kv.ts";

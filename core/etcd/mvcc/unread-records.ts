@@ -3,7 +3,7 @@
  * that of their keys: so each page is fetched once, and not once for each record on it.
  */
 import type { BackendReader } from "../backend/backend.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { RecordSlab } from "./record-slab.ts";
 import { REVISION_BYTES, writeRevision } from "./revision.ts";
 

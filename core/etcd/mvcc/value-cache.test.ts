@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { KeyTable } from "./keys/key-table.ts";
 import { ValueCache } from "./value-cache.ts";
 

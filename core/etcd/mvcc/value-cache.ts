@@ -2,7 +2,7 @@
  * The newest pairs of the keys read last, within a budget of bytes. An entry's tag tells where its pair stands, so a hit needs no search.
  * Room is made by a hand that goes round: a pair that was used since it last came by is spared once ("clock" replacement).
  */
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import type { Entry, KeyTable } from "./keys/key-table.ts";
 
 /** What a cached pair costs besides its bytes: the objects and views around them, roughly. */

@@ -3,9 +3,9 @@
  * transaction ends. Those that started in the past, or whose reader is slow, catch up from the backend in batches and
  * then join the others. A notice carries whole revisions.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { StoreMeters } from "../../ground/platform/meters.ts";
-import { Event_EventType, KeyValue, type Event } from "../../ground/proto/gen/mvccpb.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { StoreMeters } from "../../base/platform/meters.ts";
+import { Event_EventType, KeyValue, type Event } from "../../base/proto/gen/mvccpb.ts";
 import type { KeyValuePair } from "../backend/backend.ts";
 import type { WatchClient, WatcherState, WatchRequestOptions } from "./api.ts";
 import { keyString } from "./key-range.ts";

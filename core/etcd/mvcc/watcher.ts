@@ -1,5 +1,5 @@
 /** One watcher of a watch stream: what it watches, and from which revision on it still needs events. */
-import { Event_EventType, type Event } from "../../ground/proto/gen/mvccpb.ts";
+import { Event_EventType, type Event } from "../../base/proto/gen/mvccpb.ts";
 import type { WatcherState, WatchRequestOptions } from "./api.ts";
 import { keyRange, type KeyRange } from "./key-range.ts";
 import type { HubStream } from "./watch-stream.ts";

@@ -1,6 +1,6 @@
 /** One write transaction: all its changes get one revision, told apart by sub-revisions, and it reads its own writes. */
-import { type Event, Event_EventType, KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+import { type Event, Event_EventType, KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 import type { KeyList, LeaseAttachments, RangeOptions, RangeResult, WriteTransaction } from "./api.ts";
 import type { Keyspace } from "./keyspace.ts";
 import { RangeReader } from "./range-reader.ts";

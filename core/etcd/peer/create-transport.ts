@@ -1,6 +1,6 @@
 /** The peer transport over HTTP/1.1 (rafthttp/transport.go): who the peers are, and the one way out for all messages. */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
+import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import type { DropReason } from "./link-events.ts";
 import { LinkShaper } from "./link-faults.ts";
 import { noteDrop, type PeerContext } from "./peer-context.ts";

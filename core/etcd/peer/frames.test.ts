@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { Entry, Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
+import { Entry, Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { encodeMessageFrame, linkHeartbeat, MessageStreamDecoder, type StreamDecoder } from "./message-frames.ts";
 import { MsgAppDecoder, MsgAppEncoder } from "./msgapp-frames.ts";
 

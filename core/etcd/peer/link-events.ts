@@ -1,5 +1,5 @@
 /** What the transport tells about single messages and links, to whoever listens (the lab's telemetry). Plain data, made only on demand. */
-import type { Message } from "../../ground/proto/gen/raftpb.ts";
+import type { Message } from "../../base/proto/gen/raftpb.ts";
 
 export type DropReason = "cut" | "loss" | "buffer full" | "unreachable" | "removed" | "unknown peer" | "stopped";
 

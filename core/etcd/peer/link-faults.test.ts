@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { type LinkFault, noLinkFault } from "../../ground/probe/faults.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { type LinkFault, noLinkFault } from "../../base/probe/faults.ts";
 import { LinkShaper } from "./link-faults.ts";
 
 /** A clock that stands until it is told to go on. */

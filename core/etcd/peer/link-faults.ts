@@ -2,9 +2,9 @@
  * Shapes what a member sends to one peer: cut, loss, duplication, reordering, delay, bandwidth. Deterministic for a given
  * Random and order of messages. Sits where messages leave the member, so it is the same for streams and POSTs.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { Random } from "../../ground/platform/random.ts";
-import { type LinkFault, noLinkFault } from "../../ground/probe/faults.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { Random } from "../../base/platform/random.ts";
+import { type LinkFault, noLinkFault } from "../../base/probe/faults.ts";
 import type { DropReason } from "./link-events.ts";
 
 /** as many as a stream's own buffer */

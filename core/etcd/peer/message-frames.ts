@@ -2,8 +2,8 @@
  * The message stream: 8 bytes big-endian length, then raftpb.Message, without end (rafthttp/msg_codec.go). The same frame
  * stands before the database in a snapshot's POST.
  */
-import { Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
-import { Writer } from "../../ground/proto/wire.ts";
+import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { Writer } from "../../base/proto/wire.ts";
 import { ByteQueue } from "./byte-queue.ts";
 
 /** etcd's bound of one message on a stream */

@@ -5,8 +5,8 @@
  *   02 length message                        any message; sets the term and index that 01 goes on from
  * Integers are 8 bytes big-endian. The state is per connection and direction, and starts at term 0, index 0.
  */
-import { Entry, Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
-import { Writer } from "../../ground/proto/wire.ts";
+import { Entry, Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { Writer } from "../../base/proto/wire.ts";
 import { ByteQueue } from "./byte-queue.ts";
 import {
   FrameError,

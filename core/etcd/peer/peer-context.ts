@@ -1,5 +1,5 @@
 /** What the parts of one transport share. */
-import type { Message } from "../../ground/proto/gen/raftpb.ts";
+import type { Message } from "../../base/proto/gen/raftpb.ts";
 import type { LinkShaper } from "./link-faults.ts";
 import type { DropReason, LinkEvent } from "./link-events.ts";
 import type { Tally } from "./tally.ts";

@@ -1,12 +1,12 @@
 /** Requests to peers: headers, the address book, TLS, patience, and what answers mean (rafthttp/util.go). */
 import { type Agent, type ClientRequest, type IncomingMessage, type RequestOptions, request as httpRequest } from "node:http";
-import type { Timer } from "../../ground/platform/clock.ts";
-import { plainAgent } from "../../ground/tls/plain-agent.ts";
-import { refusedRequest } from "../../ground/tls/refused-request.ts";
-import { type SecureTarget, TlsAgent } from "../../ground/tls/tls-agent.ts";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
-import { noTls } from "../../ground/tls/tls-info.ts";
-import { tlsErrorText } from "../../ground/tls/tls-words.ts";
+import type { Timer } from "../../base/platform/clock.ts";
+import { plainAgent } from "../../base/tls/plain-agent.ts";
+import { refusedRequest } from "../../base/tls/refused-request.ts";
+import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
+import { noTls } from "../../base/tls/tls-info.ts";
+import { tlsErrorText } from "../../base/tls/tls-words.ts";
 import type { PeerContext } from "./peer-context.ts";
 import { CLUSTER_ID_MISMATCH, INCOMPATIBLE_VERSION, requestHeaders } from "./peer-headers.ts";
 import type { TransportOptions } from "./transport.ts";

@@ -1,6 +1,6 @@
 /** The receiving side on the peer port: /raft, /raft/stream/*, /raft/snapshot, /raft/probing (rafthttp/http.go). */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
+import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { ByteQueue } from "./byte-queue.ts";
 import { FrameError, readLength, SNAPSHOT_MESSAGE_BYTES_MAX, STREAM_MESSAGE_BYTES_MAX } from "./message-frames.ts";
 import type { DropReason } from "./link-events.ts";

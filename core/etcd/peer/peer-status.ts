@@ -1,5 +1,5 @@
 /** Whether a peer can be reached, as streams, POSTs and dials tell (rafthttp/peer_status.go). */
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { LinkEvent } from "./link-events.ts";
 import { hexId } from "./peer-headers.ts";
 import type { PeerLog } from "./transport.ts";

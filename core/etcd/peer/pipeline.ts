@@ -1,6 +1,6 @@
 /** Single messages by POST: for what streams cannot carry, and for peers without a stream (rafthttp/pipeline.go). */
 import type { ClientRequest } from "node:http";
-import { Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
+import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { noteDrop, type PeerContext, PIPELINE_CONNECTIONS, PIPELINE_QUEUE_MAX } from "./peer-context.ts";
 import { checkPostAnswer, openRequest, PeerError, type PostAnswer, readAnswer, requestErrorText } from "./peer-request.ts";
 import type { PeerStatus } from "./peer-status.ts";

@@ -1,5 +1,5 @@
 /** Asks a peer every four seconds whether it is there: only for round trip time and warnings (rafthttp/probing_status.go). */
-import type { Timer } from "../../ground/platform/clock.ts";
+import type { Timer } from "../../base/platform/clock.ts";
 import type { PeerContext } from "./peer-context.ts";
 import { hexId } from "./peer-headers.ts";
 import { openRequest, PeerError, readAnswer, requestErrorText } from "./peer-request.ts";

@@ -1,5 +1,5 @@
 /** Messages of one peer on their way into raft: in order, one at a time, bounded. */
-import type { Message } from "../../ground/proto/gen/raftpb.ts";
+import type { Message } from "../../base/proto/gen/raftpb.ts";
 
 /** etcd's buffer of received messages, and of proposals waiting for a leader */
 const QUEUE_MAX = 4096;

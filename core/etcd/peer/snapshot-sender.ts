@@ -1,6 +1,6 @@
 /** MsgSnap with the whole database behind it in one POST (rafthttp/snapshot_sender.go). */
 import type { ClientRequest } from "node:http";
-import { Message } from "../../ground/proto/gen/raftpb.ts";
+import { Message } from "../../base/proto/gen/raftpb.ts";
 import { encodeMessageFrame } from "./message-frames.ts";
 import { noteDrop, type PeerContext, STREAM_TIMEOUT_MS } from "./peer-context.ts";
 import { hexId } from "./peer-headers.ts";

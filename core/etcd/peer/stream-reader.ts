@@ -3,8 +3,8 @@
  * streamReader). At most one dial in 100 ms.
  */
 import type { ClientRequest, IncomingMessage } from "node:http";
-import type { Timer } from "../../ground/platform/clock.ts";
-import { type Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
+import type { Timer } from "../../base/platform/clock.ts";
+import { type Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { MsgAppDecoder } from "./msgapp-frames.ts";
 import { isLinkHeartbeat, MessageStreamDecoder } from "./message-frames.ts";
 import { noteDrop, type PeerContext, REDIAL_MS, STREAM_TIMEOUT_MS } from "./peer-context.ts";

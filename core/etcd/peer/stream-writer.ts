@@ -5,8 +5,8 @@
  */
 import type { ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import type { Timer } from "../../ground/platform/clock.ts";
-import type { Message } from "../../ground/proto/gen/raftpb.ts";
+import type { Timer } from "../../base/platform/clock.ts";
+import type { Message } from "../../base/proto/gen/raftpb.ts";
 import { MsgAppEncoder } from "./msgapp-frames.ts";
 import { linkHeartbeat, messageStreamEncoder, type StreamEncoder } from "./message-frames.ts";
 import { linkHeartbeatMs, noteDrop, type PeerContext, STREAM_QUEUE_MAX, STREAM_TIMEOUT_MS } from "./peer-context.ts";

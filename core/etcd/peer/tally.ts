@@ -1,5 +1,5 @@
 /** Counters behind etcd's peer metrics; keys are peer ids in lower-case hex. */
-import { Histogram, exponentialBounds } from "../../ground/platform/histogram.ts";
+import { Histogram, exponentialBounds } from "../../base/platform/histogram.ts";
 import { hexId } from "./peer-headers.ts";
 import type { PeerCounters } from "./transport.ts";
 

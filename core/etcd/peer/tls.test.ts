@@ -5,10 +5,10 @@ import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
-import { noTls } from "../../ground/tls/tls-info.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
+import { noTls } from "../../base/tls/tls-info.ts";
 import { afterAll, describe, expect, it } from "vitest";
-import { Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
+import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { FakeMember, until } from "./transport-fixture.ts";
 
 const hasOpenssl = spawnSync("openssl", ["version"]).error === undefined;

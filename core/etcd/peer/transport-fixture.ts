@@ -1,11 +1,11 @@
 /** Transports on loopback with a raft that only records; for the tests of this folder. */
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
-import { plainAddressBook } from "../../ground/platform/address-book.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { type LinkFault, noLinkFault } from "../../ground/probe/faults.ts";
-import type { Message } from "../../ground/proto/gen/raftpb.ts";
+import { plainAddressBook } from "../../base/platform/address-book.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { type LinkFault, noLinkFault } from "../../base/probe/faults.ts";
+import type { Message } from "../../base/proto/gen/raftpb.ts";
 import { createTransport } from "./create-transport.ts";
 import type { LinkFaults, Transport, TransportOptions } from "./transport.ts";
 

@@ -1,9 +1,9 @@
 import { request } from "node:http";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { Entry, Message, MessageType, Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { Entry, Message, MessageType, Snapshot } from "../../base/proto/gen/raftpb.ts";
 import type { LinkEvent } from "./link-events.ts";
 import { FakeMember, faults, startMembers, until } from "./transport-fixture.ts";
 import type { TransportOptions } from "./transport.ts";

@@ -4,14 +4,14 @@
  * Ids are raft member ids. Nothing here blocks, and nothing is promised to arrive: raft repeats what it needs.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { Histogram } from "../../ground/platform/histogram.ts";
-import type { Random } from "../../ground/platform/random.ts";
-import type { LinkFault } from "../../ground/probe/faults.ts";
-import type { Message } from "../../ground/proto/gen/raftpb.ts";
-import type { Connect } from "../../ground/tls/plain-agent.ts";
-import type { TlsDialer } from "../../ground/tls/tls-dial.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { Histogram } from "../../base/platform/histogram.ts";
+import type { Random } from "../../base/platform/random.ts";
+import type { LinkFault } from "../../base/probe/faults.ts";
+import type { Message } from "../../base/proto/gen/raftpb.ts";
+import type { Connect } from "../../base/tls/plain-agent.ts";
+import type { TlsDialer } from "../../base/tls/tls-dial.ts";
 import type { LinkEvent } from "./link-events.ts";
 
 /** What the transport needs of the member. */

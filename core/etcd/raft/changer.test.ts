@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { ConfChangeType, ConfState, type ConfChangeSingle } from "../../ground/proto/gen/raftpb.ts";
+import { ConfChangeType, ConfState, type ConfChangeSingle } from "../../base/proto/gen/raftpb.ts";
 import { changeSimply, enterJoint, leaveJoint, restoreMembership, type ChangeContext } from "./changer.ts";
 import { parseConfChanges, sameConfState } from "./conf-change.ts";
 import { RaftError } from "./errors.ts";

@@ -2,7 +2,7 @@
  * Carries configuration changes out: simple ones, entering and leaving joint configurations, restoring from a ConfState
  * (thesis 4.1, 4.3; etcd raft, confchange/). A refused change leaves everything as it was.
  */
-import { ConfChangeType, type ConfChangeSingle, type ConfState } from "../../ground/proto/gen/raftpb.ts";
+import { ConfChangeType, type ConfChangeSingle, type ConfState } from "../../base/proto/gen/raftpb.ts";
 import { RaftError } from "./errors.ts";
 import { IdSet } from "./id-set.ts";
 import { Progress, type InflightLimits } from "./progress.ts";

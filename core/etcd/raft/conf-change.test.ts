@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ConfChange, ConfChangeTransition, ConfChangeType, ConfChangeV2, EntryType } from "../../ground/proto/gen/raftpb.ts";
+import { ConfChange, ConfChangeTransition, ConfChangeType, ConfChangeV2, EntryType } from "../../base/proto/gen/raftpb.ts";
 import { asConfChangeV2, confChangeEntry, decodeConfChange, formatConfChanges, parseConfChanges, planOf, sameConfState } from "./conf-change.ts";
 
 describe("a configuration change", () => {

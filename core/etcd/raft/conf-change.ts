@@ -1,6 +1,6 @@
 /** Configuration changes as they stand in the log: both forms, their encoding, and how a change is to be carried out (thesis 4). */
-import type { ConfChangeSingle, ConfState, Entry } from "../../ground/proto/gen/raftpb.ts";
-import { ConfChange, ConfChangeTransition, ConfChangeType, ConfChangeV2, EntryType } from "../../ground/proto/gen/raftpb.ts";
+import type { ConfChangeSingle, ConfState, Entry } from "../../base/proto/gen/raftpb.ts";
+import { ConfChange, ConfChangeTransition, ConfChangeType, ConfChangeV2, EntryType } from "../../base/proto/gen/raftpb.ts";
 import { RaftError } from "./errors.ts";
 import type { AnyConfChange } from "./types.ts";
 

@@ -1,5 +1,5 @@
 /** Membership of a running node: proposing, applying and restoring configurations (Raft 6, thesis 4). */
-import { EntryType, type ConfChangeV2, type ConfState, type Entry } from "../../ground/proto/gen/raftpb.ts";
+import { EntryType, type ConfChangeV2, type ConfState, type Entry } from "../../base/proto/gen/raftpb.ts";
 import { changeSimply, enterJoint, leaveJoint, restoreMembership, type ChangeContext } from "./changer.ts";
 import { asConfChangeV2, decodeConfChange, planOf, sameConfState } from "./conf-change.ts";
 import { InvariantError, RaftError } from "./errors.ts";

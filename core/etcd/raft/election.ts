@@ -1,5 +1,5 @@
 /** Elections: campaigns, votes, pre-votes, becoming leader (Raft 5.2, 5.4.1; thesis 3.10, 9.6). */
-import { EntryType, MessageType, type Message } from "../../ground/proto/gen/raftpb.ts";
+import { EntryType, MessageType, type Message } from "../../base/proto/gen/raftpb.ts";
 import { hex, messageTypeName } from "./format.ts";
 import { appendProposals, broadcastAppend } from "./replication.ts";
 import type { RaftState } from "./state.ts";

@@ -1,5 +1,5 @@
 /** Sizes of entries: encoded bytes bound messages and pages, payload bytes bound the uncommitted tail and the flow to a follower. */
-import { Entry } from "../../ground/proto/gen/raftpb.ts";
+import { Entry } from "../../base/proto/gen/raftpb.ts";
 
 /** Encoded bytes (protobuf, as etcd 3.6 writes them). */
 export function encodedSize(entries: readonly Entry[]): number {

@@ -1,6 +1,6 @@
 /** What followers, candidates and pre-candidates do with messages (Raft 5.2, 5.3, 7). */
-import { MessageType, type Message, type Snapshot } from "../../ground/proto/gen/raftpb.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+import { MessageType, type Message, type Snapshot } from "../../base/proto/gen/raftpb.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 import { restoreConfiguration } from "./configuration.ts";
 import { handleVoteResponse, startElection } from "./election.ts";
 import type { RaftErrorCode } from "./errors.ts";

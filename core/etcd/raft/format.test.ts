@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ConfChangeV2, ConfState, Entry, EntryType, Message, MessageType, Snapshot, SnapshotMetadata } from "../../ground/proto/gen/raftpb.ts";
+import { ConfChangeV2, ConfState, Entry, EntryType, Message, MessageType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { parseConfChanges } from "./conf-change.ts";
 import { describeConfChange, describeEntry, describeMessage, describeReady, quote } from "./format.ts";
 import { APPEND_THREAD } from "./types.ts";

@@ -9,8 +9,8 @@ import {
   type HardState,
   type Message,
   type Snapshot,
-} from "../../ground/proto/gen/raftpb.ts";
-import { WireError } from "../../ground/proto/wire.ts";
+} from "../../base/proto/gen/raftpb.ts";
+import { WireError } from "../../base/proto/wire.ts";
 import { asConfChangeV2, decodeConfChange, formatConfChanges } from "./conf-change.ts";
 import type { AckedIndex, JointVoters } from "./quorum.ts";
 import type { Configuration } from "./tracker.ts";

@@ -1,5 +1,5 @@
 /** A leader's heartbeats: they keep elections off, tell the commit index, and prove leadership for reads (Raft 5.2, thesis 6.4). */
-import { MessageType } from "../../ground/proto/gen/raftpb.ts";
+import { MessageType } from "../../base/proto/gen/raftpb.ts";
 import type { RaftState } from "./state.ts";
 import { newMessage } from "./types.ts";
 

@@ -1,5 +1,5 @@
 /** What a leader does with messages (Raft 5.3, 6; thesis 3.10, 6.2, 6.4). */
-import { MessageType, type Message } from "../../ground/proto/gen/raftpb.ts";
+import { MessageType, type Message } from "../../base/proto/gen/raftpb.ts";
 import { admitConfChanges } from "./configuration.ts";
 import type { RaftErrorCode } from "./errors.ts";
 import { describeProgress, hex } from "./format.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Entry, EntryType, Snapshot, SnapshotMetadata } from "../../ground/proto/gen/raftpb.ts";
+import { Entry, EntryType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { encodedSize } from "./entry-size.ts";
 import { InvariantError } from "./errors.ts";
 import { RaftLog } from "./log.ts";

@@ -2,7 +2,7 @@
  * One node's log: storage, the unstable tail behind it, and how far it is committed, handed out and applied
  * (Raft 5.3; etcd raft, log.go). Always applied <= applying <= committed <= lastIndex.
  */
-import { EntryType, type Entry, type Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import { EntryType, type Entry, type Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { encodedSize } from "./entry-size.ts";
 import { isRaftError, RaftError } from "./errors.ts";
 import { fatal, type RaftLogger } from "./logger.ts";

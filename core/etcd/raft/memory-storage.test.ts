@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ConfState, Entry, Snapshot, SnapshotMetadata } from "../../ground/proto/gen/raftpb.ts";
+import { ConfState, Entry, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { InvariantError, RaftError } from "./errors.ts";
 import { MemoryStorage } from "./memory-storage.ts";
 

@@ -1,6 +1,6 @@
 /** Log, hard state and snapshot in memory: what etcd keeps beside its WAL, and what tests and simulations use as their disk. */
-import type { ConfState, HardState } from "../../ground/proto/gen/raftpb.ts";
-import { ConfState as ConfStateCodec, Entry, Snapshot, SnapshotMetadata } from "../../ground/proto/gen/raftpb.ts";
+import type { ConfState, HardState } from "../../base/proto/gen/raftpb.ts";
+import { ConfState as ConfStateCodec, Entry, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { InvariantError, RaftError } from "./errors.ts";
 import { sliceWithin } from "./entry-size.ts";
 import type { RaftStorage } from "./storage.ts";

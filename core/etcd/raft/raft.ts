@@ -1,5 +1,5 @@
 /** The raft node as a pure state machine: starts from storage, ticks, and steps messages by term, role and type (etcd raft, raft.go). */
-import { MessageType, type ConfState, type Message } from "../../ground/proto/gen/raftpb.ts";
+import { MessageType, type ConfState, type Message } from "../../base/proto/gen/raftpb.ts";
 import { asConfChangeV2, confChangeEntry } from "./conf-change.ts";
 import { applyConfChange, restoreConfiguration } from "./configuration.ts";
 import { handleVoteRequest, ignoresForLease, rejectVote, startElection } from "./election.ts";

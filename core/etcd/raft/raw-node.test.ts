@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ConfState, Entry, EntryType, HardState, Message, MessageType, Snapshot, SnapshotMetadata } from "../../ground/proto/gen/raftpb.ts";
+import { ConfState, Entry, EntryType, HardState, Message, MessageType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { decodeConfChange } from "./conf-change.ts";
 import { InvariantError, RaftError } from "./errors.ts";
 import type { LogLevel } from "./logger.ts";

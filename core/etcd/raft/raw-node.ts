@@ -2,7 +2,7 @@
  * A raft node for a driver: feed it ticks, proposals and messages, take a Ready, do what it says, acknowledge. Nothing here waits,
  * reads a clock or draws randomness of its own; the same calls in the same order give the same results. (etcd raft, rawnode.go)
  */
-import { ConfChange, ConfChangeType, EntryType, MessageType, type ConfState, type Entry, type Message } from "../../ground/proto/gen/raftpb.ts";
+import { ConfChange, ConfChangeType, EntryType, MessageType, type ConfState, type Entry, type Message } from "../../base/proto/gen/raftpb.ts";
 import { confChangeEntry } from "./conf-change.ts";
 import { encodedSize } from "./entry-size.ts";
 import { RaftError } from "./errors.ts";

@@ -1,6 +1,6 @@
 /** Linearizable reads without writing to the log (Raft 8, thesis 6.4): the leader's side. */
-import { MessageType, type Message } from "../../ground/proto/gen/raftpb.ts";
-import { EMPTY } from "../../ground/proto/wire.ts";
+import { MessageType, type Message } from "../../base/proto/gen/raftpb.ts";
+import { EMPTY } from "../../base/proto/wire.ts";
 import { broadcastHeartbeat } from "./heartbeat.ts";
 import type { RaftState } from "./state.ts";
 import { newMessage, NONE } from "./types.ts";

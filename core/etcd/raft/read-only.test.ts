@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { MessageType } from "../../ground/proto/gen/raftpb.ts";
+import { MessageType } from "../../base/proto/gen/raftpb.ts";
 import { IdSet } from "./id-set.ts";
 import { ReadOnlyQueue } from "./read-only.ts";
 import { newMessage } from "./types.ts";

@@ -2,7 +2,7 @@
  * Reads waiting for a leader to prove that it still leads (Raft 8, thesis 6.4). Each heartbeat carries the count of reads queued so
  * far; a quorum of echoes of count n confirms the first n. (etcd 3.6 sends the request's own bytes; followers only echo, so both mix.)
  */
-import type { Message } from "../../ground/proto/gen/raftpb.ts";
+import type { Message } from "../../base/proto/gen/raftpb.ts";
 import { jointCommittedIndex, type JointVoters } from "./quorum.ts";
 
 /** One read with the commit index at its arrival. */

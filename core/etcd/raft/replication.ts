@@ -1,5 +1,5 @@
 /** A leader's side of log replication: taking proposals, sending entries and snapshots, counting acknowledgements (Raft 5.3). */
-import { MessageType, type Entry, type Message } from "../../ground/proto/gen/raftpb.ts";
+import { MessageType, type Entry, type Message } from "../../base/proto/gen/raftpb.ts";
 import { payloadSize } from "./entry-size.ts";
 import { InvariantError, isRaftError } from "./errors.ts";
 import { describeProgress, hex } from "./format.ts";

@@ -2,7 +2,7 @@
  * The state of one raft node and its elementary moves: outboxes, terms, roles. What happens on messages is in election.ts,
  * leader.ts, replication.ts, follower.ts, read-index.ts and configuration.ts; raft.ts puts them together. (etcd raft, raft.go)
  */
-import { MessageType, type HardState, type Message } from "../../ground/proto/gen/raftpb.ts";
+import { MessageType, type HardState, type Message } from "../../base/proto/gen/raftpb.ts";
 import { InvariantError, RaftError } from "./errors.ts";
 import { hex, messageTypeName } from "./format.ts";
 import { RaftLog } from "./log.ts";

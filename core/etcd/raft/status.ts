@@ -1,5 +1,5 @@
 /** What can be seen of a node from outside, copied out: cheap for the server's loop, complete for the window (etcd raft, status.go). */
-import type { HardState } from "../../ground/proto/gen/raftpb.ts";
+import type { HardState } from "../../base/proto/gen/raftpb.ts";
 import type { Progress, ProgressState } from "./progress.ts";
 import type { RaftState } from "./state.ts";
 import type { Configuration } from "./tracker.ts";

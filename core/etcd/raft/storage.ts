@@ -1,5 +1,5 @@
 /** What a node reads of its stable state. Whoever drives the node writes there, guided by Ready. Semantics: etcd raft, storage.go. */
-import type { ConfState, Entry, HardState, Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import type { ConfState, Entry, HardState, Snapshot } from "../../base/proto/gen/raftpb.ts";
 
 /**
  * Stable log, hard state and snapshot. All reads are synchronous: the log's recent part is held in memory.

@@ -1,5 +1,5 @@
 /** The active configuration and what is known of each member: progress, votes, quorum (etcd raft, tracker/tracker.go). */
-import type { ConfState } from "../../ground/proto/gen/raftpb.ts";
+import type { ConfState } from "../../base/proto/gen/raftpb.ts";
 import { IdSet } from "./id-set.ts";
 import type { InflightLimits, Progress } from "./progress.ts";
 import { jointCommittedIndex, jointVoteResult, type JointVoters, type VoteResult } from "./quorum.ts";

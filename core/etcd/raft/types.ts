@@ -1,6 +1,6 @@
 /** The vocabulary of a raft node: roles, configuration, and the Ready that it hands out. Behaviour: etcd raft (node.go, raft.go). */
-import type { ConfChange, ConfChangeV2, Entry, HardState, Message, Snapshot } from "../../ground/proto/gen/raftpb.ts";
-import { MessageType } from "../../ground/proto/gen/raftpb.ts";
+import type { ConfChange, ConfChangeV2, Entry, HardState, Message, Snapshot } from "../../base/proto/gen/raftpb.ts";
+import { MessageType } from "../../base/proto/gen/raftpb.ts";
 import type { RaftLogger } from "./logger.ts";
 import type { RaftStorage } from "./storage.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { Entry, Snapshot, SnapshotMetadata } from "../../ground/proto/gen/raftpb.ts";
+import { Entry, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { InvariantError } from "./errors.ts";
 import { SILENT_LOGGER } from "./logger.ts";
 import { Unstable } from "./unstable.ts";

@@ -2,7 +2,7 @@
  * The tail of the log that storage does not hold yet, and a received snapshot on its way there (etcd raft, log_unstable.go).
  * Handing out for writing marks entries as in progress; only the writer's answer (`stableTo`) lets go of them.
  */
-import type { Entry, Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import type { Entry, Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { sliceWithin } from "./entry-size.ts";
 import { fatal, type RaftLogger } from "./logger.ts";
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { ConfState, Entry, type Message, MessageType, Snapshot, SnapshotMetadata } from "../../ground/proto/gen/raftpb.ts";
+import { ConfState, Entry, type Message, MessageType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { APPEND_THREAD, MemoryStorage, RawNode, votesAfterAppend } from "./index.ts";
 
 function candidate(preVote = false): RawNode {

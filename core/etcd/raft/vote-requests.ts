@@ -5,7 +5,7 @@
  * committed entries (Raft paper 5.4.1 takes a candidate's log to be stable). etcd's server never meets this: it does not
  * use asynchronous writes, and a candidate there sends only after its save. This brings the same order back for the driver.
  */
-import { Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
+import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { APPEND_THREAD } from "./types.ts";
 
 /**

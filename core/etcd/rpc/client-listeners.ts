@@ -5,13 +5,13 @@
  */
 import { rmSync } from "node:fs";
 import type { Socket } from "node:net";
-import { type HostAddressBook, plainAddressBook } from "../../ground/platform/address-book.ts";
-import { isEverywhere, listenerAddress, listenFailure, ListeningPlaces, socketAddress } from "../../ground/platform/listening.ts";
-import { openFilesMax } from "../../ground/platform/node/open-files.ts";
+import { type HostAddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
+import { isEverywhere, listenerAddress, listenFailure, ListeningPlaces, socketAddress } from "../../base/platform/listening.ts";
+import { openFilesMax } from "../../base/platform/node/open-files.ts";
 import { type Log, silentLog } from "../server/log.ts";
-import { rejectionLine } from "../../ground/tls/rejection-fields.ts";
-import { TlsGate } from "../../ground/tls/tls-gate.ts";
-import { type TlsInfo, TlsError, isEmpty } from "../../ground/tls/tls-info.ts";
+import { rejectionLine } from "../../base/tls/rejection-fields.ts";
+import { TlsGate } from "../../base/tls/tls-gate.ts";
+import { type TlsInfo, TlsError, isEmpty } from "../../base/tls/tls-info.ts";
 import { ClientPort } from "./client-port.ts";
 import { type ListenTarget, listenTarget } from "./listen-url.ts";
 

@@ -5,8 +5,8 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { TLSSocket } from "node:tls";
-import type { TlsGate } from "../../ground/tls/tls-gate.ts";
-import { PREFACE } from "../../ground/h2/protocol.ts";
+import type { TlsGate } from "../../base/tls/tls-gate.ts";
+import { PREFACE } from "../../base/h2/protocol.ts";
 
 /** A connection may say nothing for as long as it likes; after so long the system looks whether its other end is still there, ms (etcd's). */
 const KEEPALIVE_MS = 30_000;

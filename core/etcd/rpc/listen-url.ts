@@ -1,6 +1,6 @@
 /** A listen URL, "https://127.0.0.1:2379" or "unix://host:port" (etcd's unix sockets are named by host and port). */
-import type { Address, HostAddressBook } from "../../ground/platform/address-book.ts";
-import { placeFor } from "../../ground/platform/listening.ts";
+import type { Address, HostAddressBook } from "../../base/platform/address-book.ts";
+import { placeFor } from "../../base/platform/listening.ts";
 
 export interface ListenTarget {
   readonly at: Address | { readonly path: string };

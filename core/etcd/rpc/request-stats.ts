@@ -2,8 +2,8 @@
  * `request stats`: one line for a unary call that took longer than --warning-unary-request-duration, and for each of them
  * at level debug (etcd server/etcdserver/api/v3rpc/interceptor.go). Values are left out, only their sizes are told.
  */
-import type * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import type { MethodInfo } from "../../ground/proto/wire.ts";
+import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { Log } from "../server/log.ts";
 import type { Call } from "./service.ts";
 

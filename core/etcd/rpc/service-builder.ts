@@ -2,12 +2,12 @@
  * Builds the service table out of typed handlers: decoding, encoding, and the checks that etcd's interceptors make before
  * every call (server/etcdserver/api/v3rpc/interceptor.go): learner, `hasleader`, client API version.
  */
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import type * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import { type Codec, type MethodInfo, WireError } from "../../ground/proto/wire.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import { type Codec, type MethodInfo, WireError } from "../../base/proto/wire.ts";
 import type { EtcdServer, RequestContext } from "../server/api.ts";
-import { nextTurn } from "../../ground/platform/next-turn.ts";
-import { encodeInTurns } from "../../ground/proto/in-turns.ts";
+import { nextTurn } from "../../base/platform/next-turn.ts";
+import { encodeInTurns } from "../../base/proto/in-turns.ts";
 import type { RequestStats } from "./request-stats.ts";
 import type { BidirectionalCall, Call, Handler, ServiceTable, StreamCall } from "./service.ts";
 

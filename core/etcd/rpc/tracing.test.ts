@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
 import type { BidirectionalCall, Call, Handler, Metadata } from "./service.ts";
 import { type Span, Tracing } from "./tracing.ts";
 

@@ -5,7 +5,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { isIP } from "node:net";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
 import type { Call, Handler, Metadata, ServiceTable } from "./service.ts";
 
 export interface Span {

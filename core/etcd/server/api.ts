@@ -6,8 +6,8 @@
  */
 import { CHUNK_BYTES } from "../backend/hot-copy.ts";
 import type { WatchClient, WatchStream } from "../mvcc/api.ts";
-import type { Histogram } from "../../ground/platform/histogram.ts";
-import type * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import type { Histogram } from "../../base/platform/histogram.ts";
+import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
 
 /** Who calls, until when. */
 export interface RequestContext {

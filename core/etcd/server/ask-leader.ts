@@ -1,5 +1,5 @@
 /** What only the leader can answer is sent on to it over HTTP: renewals, times to live, promotions (server/etcdserver/v3_server.go, waitLeader). */
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { electionTicks, requestTimeoutMs } from "./options.ts";
 

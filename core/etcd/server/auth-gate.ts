@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import type { AuthStore } from "../auth/auth-store.ts";
 import { type AuthInfo, tokenLag } from "../auth/tokens.ts";
 import { keyBytes } from "../mvcc/key-range.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import type { RequestContext } from "./api.ts";
 import type { MemberParts } from "./member-parts.ts";
 

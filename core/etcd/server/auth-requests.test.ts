@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { AuthRoleGrantPermissionRequest, AuthUserAddRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import type { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
+import { AuthRoleGrantPermissionRequest, AuthUserAddRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import type { RequestContext } from "./api.ts";
 import { AuthRequests } from "./auth-requests.ts";

@@ -1,13 +1,13 @@
 /** Users, roles and auth itself as clients ask for them (server/etcdserver/v3_server.go). Passwords are hashed before they go into the log. */
 import type { ApplyResponse } from "../apply/applier.ts";
-import { EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import type { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
-import { InternalAuthenticateRequest } from "../../ground/proto/gen/internalpb.ts";
+import { EtcdError, StatusError } from "../../base/proto/errors.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import { InternalAuthenticateRequest } from "../../base/proto/gen/internalpb.ts";
 import type { AuthCalls, RequestContext } from "./api.ts";
 import { throughRaft } from "./kv-requests.ts";
 import type { MemberParts } from "./member-parts.ts";
-import { isSince37 } from "../../ground/platform/etcd-versions.ts";
+import { isSince37 } from "../../base/platform/etcd-versions.ts";
 import { requestTimeoutMs } from "./options.ts";
 
 const VERSION_POLL_MS = 20;

@@ -3,8 +3,8 @@
  * first after one whole period, then every min(period, 1 h); the revision of a period ago is known by sampling ten times
  * an interval. Revision: every five minutes all but the last N revisions go. Only a leader compacts.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import type { Log } from "./log.ts";
 import type { AutoCompaction } from "./options.ts";
 import { printMs } from "./durations.ts";

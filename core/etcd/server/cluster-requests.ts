@@ -1,9 +1,9 @@
 /** Membership as clients change it (server/etcdserver/server.go: AddMember, RemoveMember, UpdateMember, PromoteMember). */
 import { computeMemberId } from "../membership/ids.ts";
 import { type Member as ClusterMember, encodeMember, encodePromotion } from "../membership/member.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import { ConfChange, ConfChangeType } from "../../ground/proto/gen/raftpb.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import { ConfChange, ConfChangeType } from "../../base/proto/gen/raftpb.ts";
 import type { RequestContext } from "./api.ts";
 import { askLeader } from "./ask-leader.ts";
 import { type Log, hex } from "./log.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { ConfState, Entry, EntryType, Message, MessageType, Snapshot, SnapshotMetadata } from "../../ground/proto/gen/raftpb.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { ConfState, Entry, EntryType, Message, MessageType, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
 import { MemoryStorage, RawNode } from "../raft/index.ts";
 import { RaftLoop } from "./raft-loop.ts";
 

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from "vitest";
 import type { KvHash } from "../mvcc/api.ts";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import { CorruptionChecker, type PeerHash } from "./corruption.ts";
 import { silentLog } from "./log.ts";
 

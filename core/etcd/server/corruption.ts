@@ -2,8 +2,8 @@
  * Whether all members hold the same data (server/etcdserver/corrupt.go): before serving, from time to time on the leader,
  * and by the hashes that compactions leave behind. What differs raises the alarm CORRUPT.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import type { KvHash } from "../mvcc/api.ts";
 import { type Log, hex } from "./log.ts";
 import type { PeerHashKv } from "./peer-http.ts";

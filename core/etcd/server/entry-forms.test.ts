@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { attributesRequest, versionRequest } from "../membership/v2-request.ts";
-import { PutRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import { InternalRaftRequest, RequestHeader } from "../../ground/proto/gen/internalpb.ts";
-import { Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest } from "../../ground/proto/gen/membershippb.ts";
-import { Entry, EntryType, Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
-import { Request } from "../../ground/proto/gen/v2pb.ts";
+import { PutRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import { InternalRaftRequest, RequestHeader } from "../../base/proto/gen/internalpb.ts";
+import { Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest } from "../../base/proto/gen/membershippb.ts";
+import { Entry, EntryType, Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { Request } from "../../base/proto/gen/v2pb.ts";
 import { readableBy } from "./entry-forms.ts";
 
 const clientUrls = ["http://127.0.0.1:2379"];

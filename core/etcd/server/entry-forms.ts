@@ -4,10 +4,10 @@
  * peer is sent the form that it writes itself: to raft, which compares terms and indexes, it is the same entry.
  */
 import { attributesRequest, readV2Request, versionRequest } from "../membership/v2-request.ts";
-import { Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest } from "../../ground/proto/gen/membershippb.ts";
-import { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
-import { type Entry, EntryType, type Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
-import { Request } from "../../ground/proto/gen/v2pb.ts";
+import { Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest } from "../../base/proto/gen/membershippb.ts";
+import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import { type Entry, EntryType, type Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { Request } from "../../base/proto/gen/v2pb.ts";
 import { decodeRequest } from "./applying.ts";
 import { encodeRequest } from "./request-bytes.ts";
 import { type Version, parseVersion } from "./semver.ts";

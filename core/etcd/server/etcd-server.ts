@@ -1,7 +1,7 @@
 /** The member as `core/etcd/rpc` serves it: the parts that answer its calls, and what it says of itself. */
 import type { WatchClient, WatchStream } from "../mvcc/api.ts";
 import { executeRange } from "../apply/execute-range.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { EtcdServer, GateCalls, MetricSample } from "./api.ts";
 import { AuthRequests } from "./auth-requests.ts";
 import { ClusterRequests } from "./cluster-requests.ts";

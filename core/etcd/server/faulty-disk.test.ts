@@ -2,9 +2,9 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { noDiskFault } from "../../ground/probe/faults.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { noDiskFault } from "../../base/probe/faults.ts";
 import { FaultyDisk } from "./faulty-disk.ts";
 
 describe("a disk with faults", () => {

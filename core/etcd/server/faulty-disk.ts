@@ -3,9 +3,9 @@
  * on. "No space" is meant as a file system without reserved blocks has it: allocating ahead succeeds as long as there is
  * space, and yet a write beyond what was ever written can fail.
  */
-import type { Clock } from "../../ground/platform/clock.ts";
-import { type Disk, DiskError, type DiskFile, type HeldLock, type LockKind } from "../../ground/platform/disk.ts";
-import { type DiskFault, noDiskFault } from "../../ground/probe/faults.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { type Disk, DiskError, type DiskFile, type HeldLock, type LockKind } from "../../base/platform/disk.ts";
+import { type DiskFault, noDiskFault } from "../../base/probe/faults.ts";
 
 export class FaultyDisk implements Disk {
   private fault: DiskFault = noDiskFault;

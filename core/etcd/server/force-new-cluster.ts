@@ -4,7 +4,7 @@
  * all other members are written behind it as committed.
  */
 import { encodeMember } from "../membership/member.ts";
-import { ConfChange, ConfChangeType, type ConfState, type Entry, EntryType } from "../../ground/proto/gen/raftpb.ts";
+import { ConfChange, ConfChangeType, type ConfState, type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
 import { decodeConfChange } from "../raft/index.ts";
 
 type Members = Map<bigint, "voter" | "learner">;

@@ -1,6 +1,6 @@
 /** What the member measures, and who watches and holds leases, as its lab is told once a second. Bounded, however many there are. */
-import type { Histogram } from "../../ground/platform/histogram.ts";
-import type { MetersRecord, WatchingRecord } from "../../ground/probe/records.ts";
+import type { Histogram } from "../../base/platform/histogram.ts";
+import type { MetersRecord, WatchingRecord } from "../../base/probe/records.ts";
 import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 

@@ -1,5 +1,5 @@
 /** Leadership as a member must be sure of it before it acts in its name, and as it is handed to another one. */
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import { type Log, hex } from "./log.ts";
 import type { RaftLoop } from "./raft-loop.ts";
 import type { ReadIndex } from "./read-index.ts";

@@ -1,6 +1,6 @@
 /** Leases as clients ask for them; time is kept by the leader, to whom renewals are sent on (server/etcdserver/v3_server.go). */
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { RequestContext } from "./api.ts";
 import { askLeader } from "./ask-leader.ts";
 import { checkQuota, throughRaft } from "./kv-requests.ts";

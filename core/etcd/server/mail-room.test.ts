@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
+import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { SteppedMailRoom } from "./mail-room.ts";
 
 function room(): { room: SteppedMailRoom; told: string[]; done: string[]; send: (index: number) => boolean } {

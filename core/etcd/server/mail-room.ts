@@ -2,9 +2,9 @@
  * Step mode: what this member would send to others waits here until somebody lets it go, in whichever order, or drops it. Raft is
  * none the wiser: to it the network is slow. Letters are held as they left; they do not change while they wait.
  */
-import type { Message } from "../../ground/proto/gen/raftpb.ts";
+import type { Message } from "../../base/proto/gen/raftpb.ts";
 import type { MailRoom } from "../peer/transport.ts";
-import type { LetterFate } from "../../ground/probe/records.ts";
+import type { LetterFate } from "../../base/probe/records.ts";
 
 /** Letters held at most; the oldest is dropped for the next, as by a peer's full buffer. */
 const LETTERS_MAX = 512;

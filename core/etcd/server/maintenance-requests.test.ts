@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { MaintenanceRequests } from "./maintenance-requests.ts";
 import type { MemberParts } from "./member-parts.ts";
 

@@ -1,7 +1,7 @@
 /** Upkeep as clients ask for it (server/etcdserver/api/v3rpc/maintenance.go, server/etcdserver/v3_server.go). */
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import { DowngradeInfoSetRequest } from "../../ground/proto/gen/membershippb.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import { DowngradeInfoSetRequest } from "../../base/proto/gen/membershippb.ts";
 import { NONE } from "../raft/index.ts";
 import type { DatabaseStream, RequestContext } from "./api.ts";
 import { throughRaft } from "./kv-requests.ts";
@@ -10,7 +10,7 @@ import type { MemberParts } from "./member-parts.ts";
 import { detectSchema } from "./schema-version.ts";
 import { clusterVersionOf, compareVersions, downgradeTargetOf, parseVersion, printVersion } from "./semver.ts";
 import { isMembersOwn } from "./database-marks.ts";
-import { isSince37, minorOf } from "../../ground/platform/etcd-versions.ts";
+import { isSince37, minorOf } from "../../base/platform/etcd-versions.ts";
 
 /** As a client's own deadline; etcd waits as long as the call lives. */
 const MOVE_LEADER_MAX_MS = 60_000;

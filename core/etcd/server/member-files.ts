@@ -7,11 +7,11 @@ import { join } from "node:path";
 import { giveName, openBackend } from "../backend/open-backend.ts";
 import type { Backend, BackendOptions } from "../backend/backend.ts";
 import { decodeV2Snapshot } from "../membership/v2-snapshot.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { asidePath, type Disk, DiskError } from "../../ground/platform/disk.ts";
-import { untilUnlocked } from "../../ground/platform/until-unlocked.ts";
-import { Snapshot } from "../../ground/proto/gen/raftpb.ts";
-import type { Snapshot as WalSnapshot } from "../../ground/proto/gen/walpb.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { asidePath, type Disk, DiskError } from "../../base/platform/disk.ts";
+import { untilUnlocked } from "../../base/platform/until-unlocked.ts";
+import { Snapshot } from "../../base/proto/gen/raftpb.ts";
+import type { Snapshot as WalSnapshot } from "../../base/proto/gen/walpb.ts";
 import { Snapshotter } from "../snap/snapshotter.ts";
 import { SnapError } from "../snap/snap-error.ts";
 import { furthestSnapshot, type WalContents, validSnapshotEntries, walExists } from "../wal/read-records.ts";
@@ -22,7 +22,7 @@ import { CONSISTENT_INDEX_KEY, consistentIndexOf } from "./database-marks.ts";
 import { printMs } from "./durations.ts";
 import type { Log } from "./log.ts";
 import { validateSchema } from "./schema-version.ts";
-import { isSince37 } from "../../ground/platform/etcd-versions.ts";
+import { isSince37 } from "../../base/platform/etcd-versions.ts";
 
 /** Files that contradict each other. The text is etcd's where it has one. */
 class MemberFilesError extends Error {

@@ -2,9 +2,9 @@
 import type { ApplyResult } from "../apply/applier.ts";
 import type { Passwords } from "../auth/passwords.ts";
 import type { Transport } from "../peer/transport.ts";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { Meters } from "../../ground/platform/meters.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { Meters } from "../../base/platform/meters.ts";
 import type { Applying } from "./applying.ts";
 import type { AuthGate } from "./auth-gate.ts";
 import type { Leadership } from "./leadership.ts";

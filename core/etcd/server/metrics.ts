@@ -3,14 +3,14 @@
  * stand in `core/etcd/rpc/metrics/catalog.ts`.
  */
 import type { PeerCounters } from "../peer/transport.ts";
-import type { Histogram } from "../../ground/platform/histogram.ts";
-import { AlarmType } from "../../ground/proto/gen/etcdserverpb.ts";
+import type { Histogram } from "../../base/platform/histogram.ts";
+import { AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
 import { NONE } from "../raft/index.ts";
 import type { MetricSample } from "./api.ts";
 import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { BETA_GATES } from "./options.ts";
-import { minorOf } from "../../ground/platform/etcd-versions.ts";
+import { minorOf } from "../../base/platform/etcd-versions.ts";
 
 type Labels = MetricSample["labels"];
 

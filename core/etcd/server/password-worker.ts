@@ -1,7 +1,7 @@
 /** bcrypt in a thread of its own, started with the first password and stopped with the member. */
 import { Worker } from "node:worker_threads";
 import { bcryptCost, type Passwords } from "../auth/passwords.ts";
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 
 /** Passwords that wait for the thread; at the default cost it does some ten a second. */
 const WAITING_MAX = 1000;

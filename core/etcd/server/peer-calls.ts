@@ -1,7 +1,7 @@
 /** What a member asks its peers over plain HTTP: the other side of `peer-http.ts`, with the same texts. */
-import { EtcdError } from "../../ground/proto/errors.ts";
-import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, LeaseTimeToLiveRequest, type LeaseTimeToLiveResponse } from "../../ground/proto/gen/etcdserverpb.ts";
-import { LeaseInternalRequest, LeaseInternalResponse } from "../../ground/proto/gen/leasepb.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
+import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, LeaseTimeToLiveRequest, type LeaseTimeToLiveResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import { LeaseInternalRequest, LeaseInternalResponse } from "../../base/proto/gen/leasepb.ts";
 import { type Log, hex } from "./log.ts";
 import { LEASE_TIMEOUT_TEXT, type PeerHashKv } from "./peer-http.ts";
 import { type Remote, RemoteError } from "./remote.ts";

@@ -3,10 +3,10 @@
  * server/lease/leasehttp, server/etcdserver/corrupt.go): members, promotion, hashes, leases, version, downgrade.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, type LeaseTimeToLiveResponse } from "../../ground/proto/gen/etcdserverpb.ts";
-import { LeaseInternalRequest, LeaseInternalResponse } from "../../ground/proto/gen/leasepb.ts";
-import { WireError } from "../../ground/proto/wire.ts";
+import { EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { LeaseKeepAliveRequest, LeaseKeepAliveResponse, type LeaseTimeToLiveResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import { LeaseInternalRequest, LeaseInternalResponse } from "../../base/proto/gen/leasepb.ts";
+import { WireError } from "../../base/proto/wire.ts";
 import { type Log, hex } from "./log.ts";
 
 export interface PeerHashKv {

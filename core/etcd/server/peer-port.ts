@@ -7,14 +7,14 @@ import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import { rmSync } from "node:fs";
 import { type ListenOptions, type Server as NetServer, type Socket, createServer as createNetServer } from "node:net";
 import type { TLSSocket } from "node:tls";
-import type { HostAddressBook } from "../../ground/platform/address-book.ts";
-import { listenFailure, ListeningPlaces, placeFor, socketAddress } from "../../ground/platform/listening.ts";
-import { refusalOf, type VisitorRules } from "../../ground/platform/web-visitors.ts";
-import { rejectionLine } from "../../ground/tls/rejection-fields.ts";
-import { TlsGate, mustHavePair } from "../../ground/tls/tls-gate.ts";
-import { type TlsInfo, isEmpty } from "../../ground/tls/tls-info.ts";
+import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import { listenFailure, ListeningPlaces, placeFor, socketAddress } from "../../base/platform/listening.ts";
+import { refusalOf, type VisitorRules } from "../../base/platform/web-visitors.ts";
+import { rejectionLine } from "../../base/tls/rejection-fields.ts";
+import { TlsGate, mustHavePair } from "../../base/tls/tls-gate.ts";
+import { type TlsInfo, isEmpty } from "../../base/tls/tls-info.ts";
 import { type Log, silentLog } from "./log.ts";
-import { handedServer } from "../../ground/platform/node/handed-server.ts";
+import { handedServer } from "../../base/platform/node/handed-server.ts";
 
 type PeerHandler = (request: IncomingMessage, response: ServerResponse) => void;
 

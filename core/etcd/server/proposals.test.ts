@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { ServerMeters } from "../../ground/platform/meters.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
-import { PutRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import { ConfChange } from "../../ground/proto/gen/raftpb.ts";
+import { ServerMeters } from "../../base/platform/meters.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
+import { PutRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import { ConfChange } from "../../base/proto/gen/raftpb.ts";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
 import { Proposals } from "./proposals.ts";
 import type { Proposal, RaftLoop } from "./raft-loop.ts";

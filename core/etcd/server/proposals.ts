@@ -3,13 +3,13 @@
  * an id, waited for until this member has applied them. A caller that goes away changes nothing once there is a leader: what is
  * proposed happens. What still waits for a leader by then is never proposed.
  */
-import { AscendingMap } from "../../ground/platform/ascending-map.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { ServerMeters } from "../../ground/platform/meters.ts";
+import { AscendingMap } from "../../base/platform/ascending-map.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { ServerMeters } from "../../base/platform/meters.ts";
 import type { AuthInfo } from "../auth/tokens.ts";
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { ConfChange, type Entry, EntryType } from "../../ground/proto/gen/raftpb.ts";
-import type { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { ConfChange, type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
+import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { type Asker, type Proposal, ProposalQueueFull, type RaftLoop } from "./raft-loop.ts";
 import { encodeRequest, kindOf } from "./request-bytes.ts";
 import { type RequestIds, sequenceOf } from "./request-ids.ts";

@@ -2,7 +2,7 @@
  * What a member tells the cluster about itself, and the leader about the cluster version, in the form in which 3.6 writes them. A 3.4
  * member, which cannot read that, is sent another one (entry-forms.ts).
  */
-import { Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest } from "../../ground/proto/gen/membershippb.ts";
+import { Attributes, ClusterMemberAttrSetRequest, ClusterVersionSetRequest } from "../../base/proto/gen/membershippb.ts";
 import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 

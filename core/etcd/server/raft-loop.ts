@@ -20,8 +20,8 @@
  * snapshot's membership at once, and an older configuration change applied after that would undo it. Then it waits for all
  * earlier writes, and all later ones wait for it, because it replaces log and database at once.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { type ConfState, type Entry, type HardState, type Message, MessageType, type Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { type ConfState, type Entry, type HardState, type Message, MessageType, type Snapshot } from "../../base/proto/gen/raftpb.ts";
 import {
   APPEND_THREAD,
   APPLY_THREAD,

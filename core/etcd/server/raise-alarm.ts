@@ -1,4 +1,4 @@
-import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType } from "../../ground/proto/gen/etcdserverpb.ts";
+import { AlarmRequest, AlarmRequest_AlarmAction, AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
 import type { MemberParts } from "./member-parts.ts";
 
 /** Raises an alarm through the log; a failure is logged only, since the next request raises it again. */

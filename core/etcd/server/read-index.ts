@@ -3,8 +3,8 @@
  * its commit index and waits until it is applied here. All reads that come while a round runs share the next one, so a
  * read never profits from a confirmation older than itself.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { EtcdError } from "../../ground/proto/errors.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import type { ReadState } from "../raft/index.ts";
 import type { RequestIds } from "./request-ids.ts";
 import type { IndexWaiters, Signal } from "./signals.ts";

@@ -3,13 +3,13 @@
  * bounded, redirects are not followed, and every request has a deadline.
  */
 import { type Agent, type RequestOptions, request as httpRequest } from "node:http";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { type Connect, plainAgent } from "../../ground/tls/plain-agent.ts";
-import { type SecureTarget, TlsAgent } from "../../ground/tls/tls-agent.ts";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
-import { noTls } from "../../ground/tls/tls-info.ts";
-import { tlsErrorText } from "../../ground/tls/tls-words.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { type Connect, plainAgent } from "../../base/tls/plain-agent.ts";
+import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
+import { noTls } from "../../base/tls/tls-info.ts";
+import { tlsErrorText } from "../../base/tls/tls-words.ts";
 
 export interface RemoteAnswer {
   readonly status: number;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
+import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { encodeRequest } from "./request-bytes.ts";
 
 const header = { ID: 0x1234_5678_9abc_def0n, username: "root", authRevision: 7 };

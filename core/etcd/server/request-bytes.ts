@@ -2,8 +2,8 @@
  * A request as the bytes of its log entry. InternalRaftRequest has a field for each kind of request, thirty in all, and one is set: looking for
  * it by name spares the member, with each put, an object of that many fields and the look at all of them.
  */
-import { InternalRaftRequest, RequestHeader } from "../../ground/proto/gen/internalpb.ts";
-import { type Codec, sizeDelimited, sizeUint, Writer } from "../../ground/proto/wire.ts";
+import { InternalRaftRequest, RequestHeader } from "../../base/proto/gen/internalpb.ts";
+import { type Codec, sizeDelimited, sizeUint, Writer } from "../../base/proto/wire.ts";
 
 interface Kind {
   readonly tag: number;

@@ -2,7 +2,7 @@
  * Ids of requests in the log (etcd pkg/idutil): 2 bytes of the member's id, 5 bytes of wall milliseconds, 1 byte of
  * counter, counting on into the milliseconds. Unique across members and, since time goes on, across restarts.
  */
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 
 const SEQUENCE_BITS = 48;
 

@@ -7,8 +7,8 @@ import { logMembership } from "../membership/log-membership.ts";
 import { formatMember } from "../membership/member.ts";
 import { applyV2Request } from "../membership/v2-request.ts";
 import { decodeV2Snapshot } from "../membership/v2-snapshot.ts";
-import { ConfChange, ConfState, type Entry, EntryType, HardState, Snapshot, SnapshotMetadata } from "../../ground/proto/gen/raftpb.ts";
-import { Request } from "../../ground/proto/gen/v2pb.ts";
+import { ConfChange, ConfState, type Entry, EntryType, HardState, Snapshot, SnapshotMetadata } from "../../base/proto/gen/raftpb.ts";
+import { Request } from "../../base/proto/gen/v2pb.ts";
 import { MemoryStorage } from "../raft/index.ts";
 import type { WalContents } from "../wal/read-records.ts";
 import type { Wal } from "../wal/wal.ts";
@@ -20,7 +20,7 @@ import { type Log, hex } from "./log.ts";
 import type { OpenFiles } from "./member-files.ts";
 import { clusterVersionOf, compareVersions, parseVersion } from "./semver.ts";
 import type { MemberState } from "./state.ts";
-import { minorOf } from "../../ground/platform/etcd-versions.ts";
+import { minorOf } from "../../base/platform/etcd-versions.ts";
 
 interface Identity {
   readonly memberId: bigint;

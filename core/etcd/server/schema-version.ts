@@ -7,7 +7,7 @@ import { readStorageVersion, saveStorageVersion } from "../membership/cluster-re
 import { consistentTermOf } from "./database-marks.ts";
 import type { Log } from "./log.ts";
 import { clusterVersionOf, compareVersions, parseVersion, printVersion, type Version } from "./semver.ts";
-import { knowsSchemaOf } from "../../ground/platform/etcd-versions.ts";
+import { knowsSchemaOf } from "../../base/platform/etcd-versions.ts";
 
 /** A schema that this program cannot read or go over to; etcd's words. */
 class SchemaError extends Error {

@@ -3,7 +3,7 @@
  * is the monotonic clock, as in etcd (Go's time.Time carries it along), and no skew of a real machine moves that either. So a skew shows
  * where times of day are compared: in the peers' probing ("prober found high clock drift"), and in tokens that end at a time of day.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 
 export class SkewedClock implements Clock {
   private skewMs = 0;

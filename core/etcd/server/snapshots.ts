@@ -7,10 +7,10 @@
 import type { Backend, BackendOptions } from "../backend/backend.ts";
 import { decodeV2Snapshot } from "../membership/v2-snapshot.ts";
 import type { Transport } from "../peer/transport.ts";
-import type { Meters } from "../../ground/platform/meters.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { Disk } from "../../ground/platform/disk.ts";
-import { type ConfState, type Message, Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import type { Meters } from "../../base/platform/meters.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { Disk } from "../../base/platform/disk.ts";
+import { type ConfState, type Message, Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { type MemoryStorage, RaftError } from "../raft/index.ts";
 import type { Snapshotter } from "../snap/snapshotter.ts";
 import type { Wal } from "../wal/wal.ts";

@@ -2,8 +2,8 @@
  * How a member stands: its place in raft, whether it goes on, and how it came to its end. Made before its other parts, which read it;
  * `member.ts` keeps it up to date.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { type HardState } from "../../ground/proto/gen/raftpb.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { type HardState } from "../../base/proto/gen/raftpb.ts";
 import { type Role, NONE } from "../raft/index.ts";
 import type { Log } from "./log.ts";
 import { Signal } from "./signals.ts";

@@ -1,6 +1,6 @@
 /** The member as a whole, as its lab sees it. */
-import { AlarmType } from "../../ground/proto/gen/etcdserverpb.ts";
-import type { PeerProgress, Role, StateRecord } from "../../ground/probe/records.ts";
+import { AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
+import type { PeerProgress, Role, StateRecord } from "../../base/probe/records.ts";
 import { type ProgressState, type Role as RaftRole, NONE } from "../raft/index.ts";
 import { hex } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";

@@ -10,13 +10,13 @@ import type { Backend } from "../backend/backend.ts";
 import { Lessor } from "../lease/lessor.ts";
 import { Cluster } from "../membership/cluster.ts";
 import { type MvccStore, openStore } from "../mvcc/store.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { Meters } from "../../ground/platform/meters.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { Meters } from "../../base/platform/meters.ts";
 import { printMs } from "./durations.ts";
 import { hex, type Log } from "./log.ts";
 import type { MemberOptions } from "./options.ts";
 import { parseVersion } from "./semver.ts";
-import { isSince37 } from "../../ground/platform/etcd-versions.ts";
+import { isSince37 } from "../../base/platform/etcd-versions.ts";
 
 /** etcd's interval between two checkpoints of a lease's time. */
 const CHECKPOINT_EVERY_MS = 5 * 60_000;

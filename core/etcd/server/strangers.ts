@@ -1,6 +1,6 @@
 /** Which messages are none of a member to this one (server/etcdserver/server.go, Process). */
 import type { Cluster } from "../membership/cluster.ts";
-import type { Message } from "../../ground/proto/gen/raftpb.ts";
+import type { Message } from "../../base/proto/gen/raftpb.ts";
 import { isStorageThread } from "../raft/index.ts";
 import { type Log, hex } from "./log.ts";
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { ManualClock } from "../mvcc/testing/manual-clock.ts";
-import type { ProbeRecord, StateRecord } from "../../ground/probe/records.ts";
-import { PutRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
-import { Entry, EntryType, Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
-import { Request as V2Request } from "../../ground/proto/gen/v2pb.ts";
+import type { ProbeRecord, StateRecord } from "../../base/probe/records.ts";
+import { PutRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import { Entry, EntryType, Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { Request as V2Request } from "../../base/proto/gen/v2pb.ts";
 import { Telemetry } from "./telemetry.ts";
 
 function make() {

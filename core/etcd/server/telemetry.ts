@@ -3,14 +3,14 @@
  * only the state and happenings are told; when there is more than a budget, records are not even made, only counted.
  * Without a lab every call ends at its first line.
  */
-import { ConfChange, ConfChangeType, type Entry, EntryType, type Message, MessageType } from "../../ground/proto/gen/raftpb.ts";
-import { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
-import type { RequestOp } from "../../ground/proto/gen/etcdserverpb.ts";
-import { Request as V2Request } from "../../ground/proto/gen/v2pb.ts";
-import { WireError } from "../../ground/proto/wire.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import { ConfChange, ConfChangeType, type Entry, EntryType, type Message, MessageType } from "../../base/proto/gen/raftpb.ts";
+import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import type { RequestOp } from "../../base/proto/gen/etcdserverpb.ts";
+import { Request as V2Request } from "../../base/proto/gen/v2pb.ts";
+import { WireError } from "../../base/proto/wire.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { LinkEvent } from "../peer/link-events.ts";
-import type { LabChannel } from "../../ground/probe/channel.ts";
+import type { LabChannel } from "../../base/probe/channel.ts";
 import type {
   EntryRecord,
   HappeningRecord,
@@ -21,7 +21,7 @@ import type {
   RequestRecord,
   StateRecord,
   WatchingRecord,
-} from "../../ground/probe/records.ts";
+} from "../../base/probe/records.ts";
 import { hex } from "./log.ts";
 
 /** between two batches, ms: about a frame */

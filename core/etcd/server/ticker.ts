@@ -4,7 +4,7 @@
  *
  * Waking up is most of what an idle member costs. So ticks that can only be counted are slept through, and told when somebody asks.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 
 export interface Ticked {
   tick(): void;

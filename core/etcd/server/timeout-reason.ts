@@ -1,4 +1,4 @@
-import { EtcdError } from "../../ground/proto/errors.ts";
+import { EtcdError } from "../../base/proto/errors.ts";
 import { NONE } from "../raft/index.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { electionTicks } from "./options.ts";

@@ -4,8 +4,8 @@
  * later than its members.
  */
 import { lookup } from "node:dns/promises";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { Log } from "./log.ts";
 
 export interface UrlMatchParts {

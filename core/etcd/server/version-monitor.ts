@@ -3,11 +3,11 @@
  * first commit of its term (server/etcdserver/version/monitor.go). A member that does not answer leaves it as it is.
  * It decides what may stand in the log, so it never rises above what any member understands.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Log } from "./log.ts";
 import { MIN_CLUSTER_VERSION } from "./options.ts";
 import { type Version, clusterVersionOf, compareVersions, downgradeTargetOf, isClusterVersionChange, parseVersion, printVersion, sameMinor } from "./semver.ts";
-import { minorOf } from "../../ground/platform/etcd-versions.ts";
+import { minorOf } from "../../base/platform/etcd-versions.ts";
 
 export interface DowngradeState {
   readonly enabled: boolean;

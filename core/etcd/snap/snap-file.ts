@@ -1,8 +1,8 @@
 /** One .snap file: its name and its bytes (etcd server/etcdserver/api/snap/snapshotter.go). Pure. */
-import { crc32c } from "../../ground/platform/crc32c.ts";
-import { Snapshot } from "../../ground/proto/gen/raftpb.ts";
-import { SnapshotFile } from "../../ground/proto/gen/snappb.ts";
-import type { Codec } from "../../ground/proto/wire.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
+import { Snapshot } from "../../base/proto/gen/raftpb.ts";
+import { SnapshotFile } from "../../base/proto/gen/snappb.ts";
+import type { Codec } from "../../base/proto/wire.ts";
 import { SnapError } from "./snap-error.ts";
 
 const hex16 = (value: number): string => value.toString(16).padStart(16, "0");

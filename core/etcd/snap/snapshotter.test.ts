@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
-import { Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
+import { Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { decodeSnapFile, encodeSnapFile, snapName } from "./snap-file.ts";
 import { SnapError } from "./snap-error.ts";
 import { Snapshotter } from "./snapshotter.ts";

@@ -3,10 +3,10 @@
  * (etcd server/etcdserver/api/snap). What is no longer readable is set aside as *.broken, never deleted.
  */
 import { join } from "node:path";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { asidePath, type Disk } from "../../ground/platform/disk.ts";
-import type { DiskMeters } from "../../ground/platform/meters.ts";
-import type { Snapshot } from "../../ground/proto/gen/raftpb.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { asidePath, type Disk } from "../../base/platform/disk.ts";
+import type { DiskMeters } from "../../base/platform/meters.ts";
+import type { Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { SnapError } from "./snap-error.ts";
 import { databaseIndex, databaseName, decodeSnapFile, encodeSnapFile, snapIndex, snapName } from "./snap-file.ts";
 

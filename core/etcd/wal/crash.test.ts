@@ -1,9 +1,9 @@
 /** Power cuts at every change of a busy log, many fates of unsynced sectors each: what was acknowledged is always read back. */
 import { describe, expect, it } from "vitest";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
-import { Entry, HardState } from "../../ground/proto/gen/raftpb.ts";
-import { Snapshot } from "../../ground/proto/gen/walpb.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
+import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
+import { Snapshot } from "../../base/proto/gen/walpb.ts";
 import { readWal, walExists } from "./read-records.ts";
 import { repairWal } from "./repair.ts";
 import { Wal, type WalOptions } from "./wal.ts";

@@ -3,9 +3,9 @@
  * with file, offset, expected and found; never is anything else read from it.
  */
 import { beforeAll, describe, expect, it } from "vitest";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
-import { Entry, HardState } from "../../ground/proto/gen/raftpb.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
+import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
 import { readFrameWord } from "./record.ts";
 import { repairWal } from "./repair.ts";
 import { Wal } from "./wal.ts";

@@ -2,11 +2,11 @@
  * What a log says, from a snapshot on (etcd server/storage/wal/wal.go: ReadAll, ValidSnapshotEntries, Verify). No writing here.
  */
 import { join } from "node:path";
-import type { Disk, DiskFile } from "../../ground/platform/disk.ts";
-import { Entry, HardState } from "../../ground/proto/gen/raftpb.ts";
-import type { Record } from "../../ground/proto/gen/walpb.ts";
-import { Snapshot } from "../../ground/proto/gen/walpb.ts";
-import type { Codec } from "../../ground/proto/wire.ts";
+import type { Disk, DiskFile } from "../../base/platform/disk.ts";
+import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
+import type { Record } from "../../base/proto/gen/walpb.ts";
+import { Snapshot } from "../../base/proto/gen/walpb.ts";
+import type { Codec } from "../../base/proto/wire.ts";
 import { RecordDecoder } from "./record-decoder.ts";
 import { recordTypes } from "./record.ts";
 import type { SegmentName } from "./segment-name.ts";

@@ -2,10 +2,10 @@
  * Reads records from a run of segments, checking the running CRC, and tells a torn tail from damage exactly as etcd does
  * (server/storage/wal/decoder.go). Data of records are views of the chunks read: they hold about a mebibyte each alive.
  */
-import { crc32c } from "../../ground/platform/crc32c.ts";
-import type { DiskFile } from "../../ground/platform/disk.ts";
-import { Record } from "../../ground/proto/gen/walpb.ts";
-import { Reader } from "../../ground/proto/wire.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
+import type { DiskFile } from "../../base/platform/disk.ts";
+import { Record } from "../../base/proto/gen/walpb.ts";
+import { Reader } from "../../base/proto/wire.ts";
 import { FRAME_WORD_BYTES, looksTorn, readFrameWord, recordTypes } from "./record.ts";
 import { WalError } from "./wal-error.ts";
 

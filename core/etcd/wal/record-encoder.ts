@@ -1,7 +1,7 @@
 /** Turns records into frames with the running CRC. Pure: bytes come out of `take`. */
-import { crc32c } from "../../ground/platform/crc32c.ts";
-import type { Codec } from "../../ground/proto/wire.ts";
-import { sizeUint, Writer } from "../../ground/proto/wire.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
+import type { Codec } from "../../base/proto/wire.ts";
+import { sizeUint, Writer } from "../../base/proto/wire.ts";
 import { FRAME_WORD_BYTES, paddingFor, recordTypes, writeFrameWord } from "./record.ts";
 
 const SLAB_BYTES = 256 * 1024;

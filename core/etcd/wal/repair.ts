@@ -3,7 +3,7 @@
  * ever repaired: a checksum that differs is damage, and the member must be restored from its peers.
  */
 import { join } from "node:path";
-import type { Disk, DiskFile } from "../../ground/platform/disk.ts";
+import type { Disk, DiskFile } from "../../base/platform/disk.ts";
 import { RecordDecoder } from "./record-decoder.ts";
 import { segmentsOf } from "./segment-name.ts";
 import { WalError } from "./wal-error.ts";

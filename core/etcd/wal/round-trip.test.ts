@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { crc32c } from "../../ground/platform/crc32c.ts";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
-import { Entry, HardState } from "../../ground/proto/gen/raftpb.ts";
-import { Record, Snapshot } from "../../ground/proto/gen/walpb.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
+import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
+import { Record, Snapshot } from "../../base/proto/gen/walpb.ts";
 import { readWal } from "./read-records.ts";
 import { RecordEncoder } from "./record-encoder.ts";
 import { looksTorn, paddingFor, readFrameWord, recordTypes, writeFrameWord } from "./record.ts";

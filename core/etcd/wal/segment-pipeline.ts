@@ -3,7 +3,7 @@
  * The file is 0.tmp or 1.tmp in turn, at full length: then fdatasync of appends has no length to write.
  */
 import { join } from "node:path";
-import type { Disk, DiskFile } from "../../ground/platform/disk.ts";
+import type { Disk, DiskFile } from "../../base/platform/disk.ts";
 
 export class SegmentPipeline {
   private count = 0;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { seededRandom } from "../../ground/platform/random.ts";
-import { SimulatedDisk } from "../../ground/platform/simulated-disk.ts";
-import { Metadata } from "../../ground/proto/gen/v2pb.ts";
-import { Entry, HardState } from "../../ground/proto/gen/raftpb.ts";
-import { Snapshot } from "../../ground/proto/gen/walpb.ts";
+import { seededRandom } from "../../base/platform/random.ts";
+import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
+import { Metadata } from "../../base/proto/gen/v2pb.ts";
+import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
+import { Snapshot } from "../../base/proto/gen/walpb.ts";
 import { readWal, validSnapshotEntries, verifyWal } from "./read-records.ts";
 import { repairWal } from "./repair.ts";
 import { Wal } from "./wal.ts";

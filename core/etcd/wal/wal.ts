@@ -6,15 +6,15 @@
  * kept after it is unknown, so all later saves are refused.
  */
 import { basename, dirname, join } from "node:path";
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { DiskMeters } from "../../ground/platform/meters.ts";
-import { type Disk, DiskError, type DiskFile, type HeldLock } from "../../ground/platform/disk.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { DiskMeters } from "../../base/platform/meters.ts";
+import { type Disk, DiskError, type DiskFile, type HeldLock } from "../../base/platform/disk.ts";
 import { ContentsFold, walExists, type WalContents } from "./read-records.ts";
 import { RecordDecoder } from "./record-decoder.ts";
 import { RecordEncoder } from "./record-encoder.ts";
 import { DEFAULT_SEGMENT_BYTES, recordTypes } from "./record.ts";
-import { Entry, HardState } from "../../ground/proto/gen/raftpb.ts";
-import { Snapshot } from "../../ground/proto/gen/walpb.ts";
+import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
+import { Snapshot } from "../../base/proto/gen/walpb.ts";
 import { parseSegmentName, segmentName, type SegmentName, selectSegments } from "./segment-name.ts";
 import { SegmentPipeline } from "./segment-pipeline.ts";
 import { WalError } from "./wal-error.ts";

@@ -3,8 +3,8 @@
  * and "all addresses" is the host's own. URLs stay as they are for our own, which looks their names up in its host's book; another one,
  * such as Kubernetes' own, knows none, and is told what stands there.
  */
-import type { AddressBook, HostAddressBook } from "../../ground/platform/address-book.ts";
-import type { HostFiles } from "../shell/world.ts";
+import type { AddressBook, HostAddressBook } from "../../base/platform/address-book.ts";
+import type { HostFiles } from "../../userland/world.ts";
 
 /** Flags of kube-apiserver whose value is a path. */
 const PATH_FLAGS: ReadonlySet<string> = new Set([

@@ -1,9 +1,9 @@
 /** A kube-apiserver process of a host, whoever asked for it: the service manager, the kubelet, or a user who typed its name. */
-import type { ApiserverWord } from "../../ground/probe/apiserver-channel.ts";
-import { HOST_ADDRESSES, type HostAddresses } from "../../ground/probe/channel.ts";
-import type { HostAddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { HostFiles } from "../shell/world.ts";
+import type { ApiserverWord } from "../../base/probe/apiserver-channel.ts";
+import { HOST_ADDRESSES, type HostAddresses } from "../../base/probe/channel.ts";
+import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { HostFiles } from "../../userland/world.ts";
 import { APISERVER_PORT } from "../addresses.ts";
 import { LineCutter } from "../units/lines.ts";
 import { cleanEnvironment, endProcess, type MemberProcess, type SpawnMember } from "../member/member-process.ts";

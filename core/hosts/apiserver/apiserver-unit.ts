@@ -1,6 +1,6 @@
 /** kube-apiserver as a unit of a systemd host, and what earlier versions had in its place. */
 import { existsSync, readFileSync, rmSync } from "node:fs";
-import type { HostFiles } from "../shell/world.ts";
+import type { HostFiles } from "../../userland/world.ts";
 import type { HostAddress } from "../addresses.ts";
 import { DEFAULT_CLUSTER, defaultNode } from "../../programs/kubeadm/configuration.ts";
 import { apiserverFlags } from "../../programs/kubeadm/files/manifests.ts";

@@ -2,8 +2,8 @@
  * The kube-apiserver processes of one host: one, unless somebody starts another by hand, which then fails on its port. Kubernetes' own scheduler and
  * controller manager are kept here too.
  */
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { ProcessRow } from "../shell/world.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { ProcessRow } from "../../userland/world.ts";
 import { ApiserverService, type ApiserverStart } from "./apiserver-service.ts";
 
 interface Row {

@@ -5,10 +5,10 @@
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { statAt } from "../../ground/platform/node/in-the-way.ts";
-import { replaceFile } from "../../ground/platform/node/replace-file.ts";
-import type { HostFiles } from "../shell/world.ts";
-import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
+import { statAt } from "../../base/platform/node/in-the-way.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import type { HostFiles } from "../../userland/world.ts";
+import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import { AUTHORITY_DAYS, authorityOn, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";

@@ -5,11 +5,11 @@
 import { createPrivateKey, randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:https";
-import type { HostAddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { userAgentOf } from "../../ground/platform/kubernetes-versions.ts";
-import { Authority } from "../../ground/tls/authority.ts";
-import { selfSigned } from "../../ground/tls/self-signed.ts";
+import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
+import { Authority } from "../../base/tls/authority.ts";
+import { selfSigned } from "../../base/tls/self-signed.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import { KubeconfigError, readAccess } from "../../kubernetes/client/kubeconfig.ts";
 import { Cluster, MIRRORED } from "../../kubernetes/controllers/cluster.ts";
@@ -23,7 +23,7 @@ import { Klog } from "../kubelet/klog.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 import { partFlags, StartProblem } from "./flags.ts";
 import { withConfiguration } from "./scheduler-configuration.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export const ELECTED_PORTS = { "kube-scheduler": 10_259, "kube-controller-manager": 10_257 } as const;
 export type ElectedName = keyof typeof ELECTED_PORTS;

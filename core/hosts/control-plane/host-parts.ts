@@ -1,11 +1,11 @@
 /** What runs on a host beside its member, units and static pods alike: seen, stopped and started as people do it. */
-import { LEADS, type PartName } from "../../lab/contract/parts.ts";
-import type { ServiceView } from "../../lab/contract/state.ts";
+import { LEADS, type PartName } from "../../contract/parts.ts";
+import type { ServiceView } from "../../contract/state.ts";
 import { LISTENS } from "../apiserver/apiserver-service.ts";
 import { UNIT_FOLDER } from "../host-files.ts";
 import type { Container, ContainerRuntime } from "../kubelet/container-runtime.ts";
 import type { Manifests } from "../kubelet/manifests.ts";
-import { type JournalLine, UnitError } from "../shell/world.ts";
+import { type JournalLine, UnitError } from "../../userland/world.ts";
 import type { LoadedUnit, ServiceManager } from "../units/service-manager.ts";
 
 const PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;

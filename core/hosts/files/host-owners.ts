@@ -1,9 +1,9 @@
 /** Makes rights count on a host. One that was stored before they did goes on as it was, where that makes a difference. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { replaceFile } from "../../ground/platform/node/replace-file.ts";
-import { chmodSync, mkdirSync } from "../../ground/platform/rights/fs.ts";
-import { Owners } from "../../ground/platform/rights/owners.ts";
-import { Accounts, ALL_ROOT } from "../shell/accounts.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import { chmodSync, mkdirSync } from "../../base/platform/permissions/fs.ts";
+import { Owners } from "../../base/platform/permissions/owners.ts";
+import { Accounts, ALL_ROOT } from "../../userland/accounts.ts";
 import { UnitFolder } from "../units/unit-folder.ts";
 import type { HostTree } from "./host-tree.ts";
 

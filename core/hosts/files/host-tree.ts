@@ -1,8 +1,8 @@
 /** A host's files: a real folder under the lab's, out of which no path of the host leads. */
 import { realpathSync } from "node:fs";
 import { posix } from "node:path";
-import { followLinks, type Places, placesBelow } from "../../ground/platform/node/follow-links.ts";
-import type { HostFiles } from "../shell/world.ts";
+import { followLinks, type Places, placesBelow } from "../../base/platform/node/follow-links.ts";
+import type { HostFiles } from "../../userland/world.ts";
 import { withPlaceShown } from "./shown-place.ts";
 
 /** Files as whoever stands there names them: those of a host, or those that a container sees. */

@@ -1,7 +1,7 @@
 /** A kubelet's CertificateSigningRequest: it creates a key, requests a certificate for it, and waits until the request is approved and signed. */
-import type { Clock } from "../../ground/platform/clock.ts";
-import { newPrivateKey } from "../../ground/tls/authority.ts";
-import { requestPem } from "../../ground/tls/requests.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { newPrivateKey } from "../../base/tls/authority.ts";
+import { requestPem } from "../../base/tls/requests.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { ApiError } from "../../kubernetes/server/api-error.ts";

@@ -1,5 +1,5 @@
 /** The container runtime as a shell sees it: crictl's rows, logs, and the host as it looks from inside a container. */
-import type { HostAddressBook } from "../../ground/platform/address-book.ts";
+import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import {
   ContainerError,
   type ContainerDesk,
@@ -8,13 +8,13 @@ import {
   type ImageRow,
   type ManifestPlaces,
   type PodRow,
-} from "../shell/containers.ts";
+} from "../../userland/containers.ts";
 import type { ProgramIo } from "../../programs/program.ts";
-import { type ProcessRow, type ServiceDesk, type ShellHost, UnitError } from "../shell/world.ts";
+import { type ProcessRow, type ServiceDesk, type ShellHost, UnitError } from "../../userland/world.ts";
 import type { Container, ContainerRuntime, Sandbox } from "./container-runtime.ts";
 import { APISERVER_IMAGE, environmentOf, etcdImage, imageNamed, PAUSE_IMAGE } from "./images.ts";
 import type { Manifests } from "./manifests.ts";
-import { VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
+import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 
 /** What of its host a container shares: its network and its processes' table, as far as they are its own. */
 export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt" | "hostname" | "clock"> {

@@ -1,9 +1,9 @@
 /** A container's log as the CRI writes it, `TIME STREAM F TEXT`, in files that are turned over and whose number is bounded. */
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { isInTheWay } from "../../ground/platform/node/in-the-way.ts";
-import type { ContainerLogLine } from "../shell/containers.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { isInTheWay } from "../../base/platform/node/in-the-way.ts";
+import type { ContainerLogLine } from "../../userland/containers.ts";
 import { LineCutter } from "../units/lines.ts";
 
 const FILE_BYTES_MAX = 2 * 1024 * 1024;

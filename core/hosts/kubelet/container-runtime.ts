@@ -5,11 +5,11 @@
 import { randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join, posix } from "node:path";
-import { storedPath } from "../../ground/platform/node/file-names.ts";
-import { lstatSync, symlinkSync } from "../../ground/platform/node/links.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { isInTheWay, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
-import { ContainerError } from "../shell/containers.ts";
+import { storedPath } from "../../base/platform/node/file-names.ts";
+import { lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { isInTheWay, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { ContainerError } from "../../userland/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 import { ContainerLog } from "./container-log.ts";

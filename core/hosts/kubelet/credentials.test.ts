@@ -3,8 +3,8 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { KUBELET_CLIENT } from "../../programs/kubeadm/files/kubelet.ts";
 import { HostTree } from "../files/host-tree.ts";

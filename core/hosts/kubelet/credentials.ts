@@ -3,7 +3,7 @@
  * certificate, it requests one with the bootstrap kubeconfig (TLS bootstrap), and exits where it has none.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { certificatesIn } from "../../ground/tls/chain-problem.ts";
+import { certificatesIn } from "../../base/tls/chain-problem.ts";
 import { type Access, KubeconfigError, kubeconfigText, readAccess } from "../../kubernetes/client/kubeconfig.ts";
 import { KUBELET_CLIENT } from "../../programs/kubeadm/files/kubelet.ts";
 import { StartProblem } from "../control-plane/flags.ts";
@@ -12,7 +12,7 @@ import type { KeyPair } from "./certificate-request.ts";
 import { expiredAt, loadPair, storePair } from "./certificate-store.ts";
 import type { Klog } from "./klog.ts";
 import type { KubeletSettings } from "./settings.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export interface Credentials {
   readonly access: Access;

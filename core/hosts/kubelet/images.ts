@@ -3,9 +3,9 @@
  * for a container in which nothing runs, which its log says.
  */
 import { createHash } from "node:crypto";
-import { ETCD_RELEASES, isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
-import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../ground/platform/kubernetes-versions.ts";
-import { badName, notPulled, referenceOf } from "../../kubernetes/controllers/pretended/images.ts";
+import { ETCD_RELEASES, isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
+import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
+import { badName, notPulled, referenceOf } from "../../kubernetes/controllers/simulated/images.ts";
 
 export const etcdImage = (version: string): string => `registry.k8s.io/etcd:${version}-0`;
 export const APISERVER_IMAGE = `registry.k8s.io/kube-apiserver:${KUBERNETES_VERSION}`;

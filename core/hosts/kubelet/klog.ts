@@ -1,5 +1,5 @@
 /** The kubelet's lines as klog writes them: `I1124 19:16:29.123456    2134 file.go:187] "Could not process manifest file" err="..." path="..."`. */
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 
 type Value = string | number | boolean | readonly string[];
 

@@ -1,22 +1,22 @@
 /** What a kubeadm host has beside a systemd one's: its container runtime, its kubelet, and the member as a static pod. */
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
-import type { HostAddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { type ShellWorld, UnitError } from "../shell/world.ts";
+import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { type ShellWorld, UnitError } from "../../userland/world.ts";
 import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-launch.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService } from "../units/service-runner.ts";
 import { type ContainerHost, LabContainerDesk } from "./container-desk.ts";
 import { ContainerRuntime, type RuntimeOptions, type StartInContainer } from "./container-runtime.ts";
-import { Packages } from "../shell/packages.ts";
+import { Packages } from "../../userland/packages.ts";
 import { Kubelet } from "./kubelet.ts";
 import { Manifests } from "./manifests.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { probeFrom } from "./probe-call.ts";
 import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
 import { watchFolder } from "./watch-folder.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** How long a start or a stop is waited for. */
 const WAIT_MS = 45_000;

@@ -1,17 +1,17 @@
 /** What kubeadm and its packages put on a host for the kubelet: unit, configuration, kubeconfigs, and the static pods' manifests. */
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
-import type { HostFiles } from "../shell/world.ts";
+import type { HostFiles } from "../../userland/world.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
-import { KUBERNETES_VERSION, kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
-import { statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
+import { KUBERNETES_VERSION, kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
+import { statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import { KUBECONFIGS, kubeconfigPath } from "../../programs/kubeadm/files/certificates.ts";
 import { KUBELET_CLIENT, KUBELET_CONFIG, KUBELET_FLAGS, KUBELET_KUBECONFIG, kubeletConfig, kubeletFlags } from "../../programs/kubeadm/files/kubelet.ts";
 import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../../programs/kubeadm/files/manifests.ts";
 import type { MemberPlan } from "../member/member-files.ts";
-import { archiveOf, SOURCES } from "../shell/packages.ts";
+import { archiveOf, SOURCES } from "../../userland/packages.ts";
 import { preparedPlan } from "./prepared-plan.ts";
 
 const UNIT = "/usr/lib/systemd/system/kubelet.service";

@@ -3,13 +3,13 @@
  * that come from the API server are pretended. It is no process of its own. When it stops, what it has started goes on.
  */
 import { createServer, type Server } from "node:http";
-import { userAgentOf } from "../../ground/platform/kubernetes-versions.ts";
+import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { Access } from "../../kubernetes/client/kubeconfig.ts";
 import { Cluster } from "../../kubernetes/controllers/cluster.ts";
 import { OuterDoor } from "../../kubernetes/controllers/outer-door.ts";
-import { PretendedPods } from "../../kubernetes/controllers/pretended/pods.ts";
-import { rejectionOf } from "../../kubernetes/controllers/pretended/admission.ts";
+import { PretendedPods } from "../../kubernetes/controllers/simulated/pods.ts";
+import { rejectionOf } from "../../kubernetes/controllers/simulated/admission.ts";
 import { StartProblem } from "../control-plane/flags.ts";
 import { type KeyPair, requestCertificate } from "./certificate-request.ts";
 import { loadPair, storePair } from "./certificate-store.ts";
@@ -18,11 +18,11 @@ import { allocatable } from "./node-status.ts";
 import { KUBELET_SERVER, refuseHandshakes, selfSignedPair } from "./serving-certificate.ts";
 import { podNetwork } from "./pod-network.ts";
 import { type KubeletSettings, kubeletSettings } from "./settings.ts";
-import type { HostAddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { isInTheWay } from "../../ground/platform/node/in-the-way.ts";
-import type { ContainerDesk } from "../shell/containers.ts";
-import type { ShellWorld } from "../shell/world.ts";
+import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { isInTheWay } from "../../base/platform/node/in-the-way.ts";
+import type { ContainerDesk } from "../../userland/containers.ts";
+import type { ShellWorld } from "../../userland/world.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
 import { BackOff } from "./back-off.ts";

@@ -4,12 +4,12 @@
  * finds no pod in it, and the pod ends. Names that begin with a dot are passed over; all others are read, whatever they end in.
  */
 import { readFileSync, type Stats } from "node:fs";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { namesAt, statAt } from "../../ground/platform/node/in-the-way.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { namesAt, statAt } from "../../base/platform/node/in-the-way.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Klog } from "./klog.ts";
 import { fullName, ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** fileCheckFrequency */
 const RESCAN_MS = 20_000;

@@ -3,14 +3,14 @@
  * again at once. It goes to /etc/kubernetes, not to /tmp, which a reboot empties, nor beside itself, where the kubelet reads every file.
  */
 import { existsSync, readFileSync, renameSync } from "node:fs";
-import { statAt } from "../../ground/platform/node/in-the-way.ts";
+import { statAt } from "../../base/platform/node/in-the-way.ts";
 import { KUBELET_CONFIG } from "../../programs/kubeadm/files/kubelet.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import type { HostTree } from "../files/host-tree.ts";
-import type { ManifestPlaces } from "../shell/containers.ts";
-import { UnitError } from "../shell/world.ts";
+import type { ManifestPlaces } from "../../userland/containers.ts";
+import { UnitError } from "../../userland/world.ts";
 import { folderIn, readConfig } from "./settings.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export class Manifests {
   constructor(

@@ -3,7 +3,7 @@
  * that `kubectl get pods` shows what runs. Who deletes a mirror pod deletes the picture, not the pod: it is there again at once
  * (kubernetes pkg/kubelet/{kubelet_node_status,pod/mirror_client}.go).
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type KubeClient, MERGE_PATCH } from "../../kubernetes/client/kube-client.ts";
 import { ApiError } from "../../kubernetes/server/api-error.ts";
 import type { Klog } from "./klog.ts";

@@ -1,7 +1,7 @@
 /** Files as a container sees them: a layer of its own, which ends with it, and folders of its host where its volumes are mounted. */
 import { posix, sep } from "node:path";
-import { storedName } from "../../ground/platform/node/file-names.ts";
-import { followLinks } from "../../ground/platform/node/follow-links.ts";
+import { storedName } from "../../base/platform/node/file-names.ts";
+import { followLinks } from "../../base/platform/node/follow-links.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { withPlaceShown } from "../files/shown-place.ts";
 

@@ -1,9 +1,9 @@
 /** A node has a network for its pods when a plugin has left its configuration. The plugin's pod is pretended: the kubelet writes the file for it. */
 import { mkdirSync, writeFileSync } from "node:fs";
-import { namesAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
-import type { PodHost } from "../../kubernetes/controllers/pretended/pods.ts";
+import { namesAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import type { PodHost } from "../../kubernetes/controllers/simulated/pods.ts";
 import { listAt, textAt } from "../../kubernetes/server/kube-object.ts";
-import type { HostFiles } from "../shell/world.ts";
+import type { HostFiles } from "../../userland/world.ts";
 
 const FOLDER = "/etc/cni/net.d";
 

@@ -2,7 +2,7 @@
  * One static pod and its containers: started, watched by probes, started again with back-off as the pod's policy says, and ended with
  * their grace (kubernetes pkg/kubelet/{pod_workers,kuberuntime}). What runs already, from before the kubelet was started, is taken over.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { type BackOff, goSpan } from "./back-off.ts";
 import { type Container, type ContainerRuntime, type Sandbox, StartError } from "./container-runtime.ts";

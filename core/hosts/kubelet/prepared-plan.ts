@@ -1,5 +1,5 @@
 /** kubeadm's configuration for a host of a lab that has been set up before its user comes. Pure. */
-import { ETCD_RELEASES } from "../../ground/platform/etcd-versions.ts";
+import { ETCD_RELEASES } from "../../base/platform/etcd-versions.ts";
 import { type Argument, DEFAULT_CLUSTER, defaultNode, type Plan } from "../../programs/kubeadm/configuration.ts";
 import { type HostAddress, metricsPort, sidePort } from "../addresses.ts";
 import type { MemberPlan } from "../member/member-files.ts";

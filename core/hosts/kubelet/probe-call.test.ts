@@ -2,8 +2,8 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { plainAddressBook } from "../../ground/platform/address-book.ts";
-import { selfSigned } from "../../ground/tls/self-signed.ts";
+import { plainAddressBook } from "../../base/platform/address-book.ts";
+import { selfSigned } from "../../base/tls/self-signed.ts";
 import { probeFrom } from "./probe-call.ts";
 import type { ProbeAnswer } from "./prober.ts";
 

@@ -2,10 +2,10 @@
 import { get as getHttp } from "node:http";
 import { Agent, get as getHttps } from "node:https";
 import { connect } from "node:net";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
 import type { ProbeAnswer } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
-import { dialWords } from "../../ground/tls/dial-words.ts";
+import { dialWords } from "../../base/tls/dial-words.ts";
 
 const BODY_CHARS_MAX = 1024;
 /** The kubelet connects anew each time. Here all hosts share one laptop, and the handshakes were most of what a lab at rest did. */

@@ -2,7 +2,7 @@
  * The probes of one running container (kubernetes pkg/kubelet/prober): startup first, and while it has not succeeded neither of the
  * others; liveness and startup that fail often enough end the container, readiness only says so.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Probe } from "./static-pod.ts";
 
 export interface ProbeAnswer {

@@ -2,9 +2,9 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { dirname } from "node:path";
-import type { Address } from "../../ground/platform/address-book.ts";
-import { ALERT, plainAlert } from "../../ground/tls/alert.ts";
-import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
+import type { Address } from "../../base/platform/address-book.ts";
+import { ALERT, plainAlert } from "../../base/tls/alert.ts";
+import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { KeyPair } from "./certificate-request.ts";
 import type { Klog } from "./klog.ts";

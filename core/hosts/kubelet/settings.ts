@@ -4,8 +4,8 @@ import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/kube-object.ts";
 import { partFlags, StartProblem } from "../control-plane/flags.ts";
 import type { FileTree } from "../files/host-tree.ts";
-import { SWAPS } from "../shell/kernel/settings.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { SWAPS } from "../../userland/kernel/settings.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export interface KubeletSettings {
   /** "": the host's name */

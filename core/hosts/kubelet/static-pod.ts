@@ -5,7 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import { parseAllDocuments, type YAMLError } from "yaml";
-import { yamlValue } from "../../ground/platform/yaml-value.ts";
+import { yamlValue } from "../../base/platform/yaml-value.ts";
 import { applyDefaults, fieldErrorText, type KubeObject, readObject, RESOURCES, ShapeError, validate } from "../../kubernetes/schema/index.ts";
 
 /** What is wrong with a manifest, in the kubelet's words. */

@@ -3,8 +3,8 @@
  * rolling upgrades and downgrades can be practised by putting another file in its place.
  */
 import { readFileSync, statSync } from "node:fs";
-import { VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
-import type { HostFiles } from "../shell/world.ts";
+import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
+import type { HostFiles } from "../../userland/world.ts";
 
 /** a program file of a lab is a few lines */
 const BYTES_MAX = 4096;

@@ -5,9 +5,9 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
-import type { HostFiles } from "../shell/world.ts";
-import { accessSync, constants } from "../../ground/platform/rights/fs.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import type { HostFiles } from "../../userland/world.ts";
+import { accessSync, constants } from "../../base/platform/permissions/fs.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** Flags of etcd whose value is a path. */
 const PATH_FLAGS = new Set([

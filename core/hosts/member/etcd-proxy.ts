@@ -2,9 +2,9 @@
  * `etcd gateway` and `etcd grpc-proxy` on a host: programs of their own, which are no member. The lab shows them among the host's
  * processes, and a unit that runs one is ready when it says that it proxies.
  */
-import { HOST_ADDRESSES, type HostAddresses } from "../../ground/probe/channel.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { HostFiles } from "../shell/world.ts";
+import { HOST_ADDRESSES, type HostAddresses } from "../../base/probe/channel.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { HostFiles } from "../../userland/world.ts";
 import { LineCutter } from "../units/lines.ts";
 import { cleanEnvironment, endProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";

@@ -1,13 +1,13 @@
 /** An etcd process of a host, whoever asked for it: the service manager, or a user who typed `etcd`. */
-import { HOST_ADDRESSES, type HostAddresses, type LabWord, type MemberWord } from "../../ground/probe/channel.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import { HOST_ADDRESSES, type HostAddresses, type LabWord, type MemberWord } from "../../base/probe/channel.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { realCommand } from "./etcd-launch.ts";
-import type { HostFiles } from "../shell/world.ts";
+import type { HostFiles } from "../../userland/world.ts";
 import { LineCutter } from "../units/lines.ts";
 import { cleanEnvironment, endProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
-import { asUser, type User } from "../../ground/platform/rights/user.ts";
-import { Owners } from "../../ground/platform/rights/owners.ts";
+import { asUser, type User } from "../../base/platform/permissions/user.ts";
+import { Owners } from "../../base/platform/permissions/owners.ts";
 
 export interface EtcdStart {
   /** as it was called: /usr/local/bin/etcd */

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import type { TlsDialer } from "../../ground/tls/tls-dial.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import type { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { healthy } from "./health-probe.ts";
 
 it("gives up on a member that takes the connection and never shakes hands, as one without a quorum does, and hangs up", async () => {

@@ -1,8 +1,8 @@
 /** Asks a member's /health over HTTP: true when it has a leader and answers linearizable reads. Any etcd can be asked. */
 import { Agent, get } from "node:http";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import { type SecureTarget, TlsAgent } from "../../ground/tls/tls-agent.ts";
-import type { TlsDialer } from "../../ground/tls/tls-dial.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
+import type { TlsDialer } from "../../base/tls/tls-dial.ts";
 
 /** @param tls for an https URL */
 export function healthy(clientUrl: string, book: AddressBook, timeoutMs: number, tls?: TlsDialer): Promise<boolean> {

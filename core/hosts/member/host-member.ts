@@ -1,12 +1,12 @@
 /** What is known of a host's member: of the process that runs or ran last, and what it has told on its channel. Of any other etcd there, only that it runs. */
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { LabWord } from "../../ground/probe/channel.ts";
-import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../../lab/contract/state.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { LabWord } from "../../base/probe/channel.ts";
+import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../../contract/state.ts";
 import { type CertificateFiles, certificateFiles } from "../files/certificate-files.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { impossibleFaults } from "../impossible-faults.ts";
 import { reasonIn } from "../log-lines.ts";
-import type { ProcessRow } from "../shell/world.ts";
+import type { ProcessRow } from "../../userland/world.ts";
 import type { ServiceEnd } from "../units/service-runner.ts";
 import type { EtcdService } from "./etcd-service.ts";
 

@@ -5,12 +5,12 @@
 import { createPublicKey, X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { statAt } from "../../ground/platform/node/in-the-way.ts";
-import { replaceFile } from "../../ground/platform/node/replace-file.ts";
-import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
+import { statAt } from "../../base/platform/node/in-the-way.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
-import type { HostFiles } from "../shell/world.ts";
-import type { Flavour } from "../../lab/contract/labs.ts";
+import type { HostFiles } from "../../userland/world.ts";
+import type { Flavour } from "../../contract/labs.ts";
 
 const PKI_FOLDER = "/etc/etcd/pki";
 /** paths on every host */

@@ -1,8 +1,8 @@
 /** What a new host is told about its member: etcd's configuration, its unit, and what a login shell exports. */
 import { type HostAddress } from "../addresses.ts";
-import { type FlagStyle, LAB_USERS, LEARNERS_MAX } from "../../lab/contract/labs.ts";
+import { type FlagStyle, LAB_USERS, LEARNERS_MAX } from "../../contract/labs.ts";
 import { PKI } from "./lab-pki.ts";
-import type { EtcdMinor } from "../../ground/platform/etcd-versions.ts";
+import type { EtcdMinor } from "../../base/platform/etcd-versions.ts";
 
 export const CONFIG_FILE = "/etc/etcd/etcd.conf.yml";
 export const PROFILE_FILE = "/etc/profile.d/etcdctl.sh";

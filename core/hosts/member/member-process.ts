@@ -1,8 +1,8 @@
 /** Starting a member as a process of its own. Tests hand in another way to do it; the lab sees no difference. */
 import { type ChildProcess, type Serializable, spawn } from "node:child_process";
 import { nodeFlagsOf } from "./node-flags.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { LabWord, MemberWord, SignalWord } from "../../ground/probe/channel.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { LabWord, MemberWord, SignalWord } from "../../base/probe/channel.ts";
 
 export interface MemberSpawn {
   /** the etcd program: a bundle for node, or any executable */

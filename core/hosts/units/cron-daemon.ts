@@ -3,14 +3,14 @@
  * due, in the lab's shell. What a job writes goes to /var/mail, as cron's mail does where a host delivers it itself.
  */
 import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { nextTime } from "../../ground/schedule/calendar.ts";
-import { CrontabError, type CronJob, parseCrontab } from "../../ground/schedule/crontab.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { nextTime } from "../../base/schedule/calendar.ts";
+import { CrontabError, type CronJob, parseCrontab } from "../../base/schedule/crontab.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "./service-runner.ts";
-import type { User } from "../../ground/platform/rights/user.ts";
-import { namesAt, statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
-import { Accounts } from "../shell/accounts.ts";
+import type { User } from "../../base/platform/permissions/user.ts";
+import { namesAt, statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { Accounts } from "../../userland/accounts.ts";
 
 export interface CronPlace {
   readonly tree: HostTree;

@@ -2,8 +2,8 @@
  * What runs on a host in this process for its units: scripts in the lab's own shell, cron with its jobs, a kubelet. They have process ids of the
  * lab's own making.
  */
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { ProcessRow, ShellHost, ShellWorld } from "../shell/world.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { ProcessRow, ShellHost, ShellWorld } from "../../userland/world.ts";
 import { CronDaemon } from "./cron-daemon.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { ScriptService } from "./script-service.ts";

@@ -1,6 +1,6 @@
 /** What services and timers of a host have in common for the service manager. */
-import type { Clock } from "../../ground/platform/clock.ts";
-import { type UnitActivity, UnitError, type UnitStatus } from "../shell/world.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { Journal } from "./journal.ts";
 import type { StartProgram } from "./service-runner.ts";

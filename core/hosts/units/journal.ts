@@ -1,9 +1,9 @@
 /** A host's journal: what its services write, newest lines in memory, bounded files on disk (JSON lines). */
 import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { decodeText } from "../../ground/platform/decode-text.ts";
-import type { JournalDesk, JournalLine } from "../shell/world.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { decodeText } from "../../base/platform/decode-text.ts";
+import type { JournalDesk, JournalLine } from "../../userland/world.ts";
 
 export const JOURNAL_VERSION = 1;
 const LINES_IN_MEMORY = 4000;

@@ -2,15 +2,15 @@
  * A unit's command that is no program of the lab's own: a script, or a line of shell. It runs in the lab's shell on its host,
  * without what a login shell would bring along, as systemd and cron run it.
  */
-import { TerminalPace } from "../shell/terminal-pace.ts";
-import { mayRun } from "../shell/may-run.ts";
-import { quote } from "../shell/language/quote.ts";
-import { ShellSession } from "../shell/shell-session.ts";
-import { noInput, type ShellTerminal } from "../shell/terminal.ts";
-import type { ShellHost, ShellWorld } from "../shell/world.ts";
+import { TerminalPace } from "../../userland/terminal-pace.ts";
+import { mayRun } from "../../userland/may-run.ts";
+import { quote } from "../../userland/shell/quote.ts";
+import { ShellSession } from "../../userland/shell-session.ts";
+import { noInput, type ShellTerminal } from "../../userland/terminal.ts";
+import type { ShellHost, ShellWorld } from "../../userland/world.ts";
 import { LineCutter } from "./lines.ts";
 import { type RunningService, type ServiceEnd, type StartedAs } from "./service-runner.ts";
-import { userVariables } from "../shell/accounts.ts";
+import { userVariables } from "../../userland/accounts.ts";
 
 export interface ScriptStart extends StartedAs {
   readonly world: ShellWorld;

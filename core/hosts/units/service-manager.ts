@@ -1,6 +1,6 @@
 /** A host's service manager: units read from their files, found by their names, started and stopped. */
-import type { Clock } from "../../ground/platform/clock.ts";
-import { type ServiceDesk, type UnitActivity, UnitError, type UnitStatus, type UnitVerdict } from "../shell/world.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { type ServiceDesk, type UnitActivity, UnitError, type UnitStatus, type UnitVerdict } from "../../userland/world.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { type HostUnit, loadFiles, specified, type UnitPlace } from "./host-unit.ts";
 import type { Journal } from "./journal.ts";

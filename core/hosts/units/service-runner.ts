@@ -1,5 +1,5 @@
 /** What a unit's program is to the service manager: something that runs, says when it is ready, and ends. */
-import type { User } from "../../ground/platform/rights/user.ts";
+import type { User } from "../../base/platform/permissions/user.ts";
 
 export interface RunningService {
   /** undefined for services that are no process of their own */

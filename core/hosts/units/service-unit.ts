@@ -1,13 +1,13 @@
 /** One service of a host: started, watched, restarted as its policy says. What systemd would write to the journal stands there too. */
-import type { Timer } from "../../ground/platform/clock.ts";
-import { type UnitActivity, UnitError, type UnitStatus } from "../shell/world.ts";
+import type { Timer } from "../../base/platform/clock.ts";
+import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
 import { restarts, endText, isClean } from "./service-end.ts";
 import type { RunningService, ServiceEnd } from "./service-runner.ts";
 import { type ExecLine, expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
 import type { UnitState } from "./unit-state.ts";
-import { ROOT } from "../../ground/platform/rights/user.ts";
+import { ROOT } from "../../base/platform/permissions/user.ts";
 import { environmentOf } from "./unit-environment.ts";
 import { type FailedStep, prepareUser } from "./unit-user.ts";
 

@@ -1,6 +1,6 @@
 /** systemd timer units (systemd.timer(5)). */
-import { CalendarError, type CalendarEvent, parseCalendar } from "../../ground/schedule/calendar.ts";
-import { parseSpan } from "../../ground/schedule/time-span.ts";
+import { CalendarError, type CalendarEvent, parseCalendar } from "../../base/schedule/calendar.ts";
+import { parseSpan } from "../../base/schedule/time-span.ts";
 import { type PassedLine, readUnitText } from "./unit-text.ts";
 
 export interface TimerFile {

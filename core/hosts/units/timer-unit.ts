@@ -1,9 +1,9 @@
 /** One timer of a host: it waits for its next moment and then starts its unit (systemd.timer(5)). */
 import { mkdirSync, utimesSync, writeFileSync } from "node:fs";
-import type { Timer } from "../../ground/platform/clock.ts";
-import { statAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
-import { nextTime } from "../../ground/schedule/calendar.ts";
-import { type UnitActivity, UnitError, type UnitStatus } from "../shell/world.ts";
+import type { Timer } from "../../base/platform/clock.ts";
+import { statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { nextTime } from "../../base/schedule/calendar.ts";
+import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
 import { ServiceUnit } from "./service-unit.ts";
 import { parseTimer, type TimerFile } from "./timer-file.ts";

@@ -1,5 +1,5 @@
 /** systemd service units, as much of them as the lab's services need (systemd.service(5), systemd.exec(5)). */
-import { parseSpan } from "../../ground/schedule/time-span.ts";
+import { parseSpan } from "../../base/schedule/time-span.ts";
 import { type PassedLine, readUnitText, splitWords } from "./unit-text.ts";
 
 export { splitWords, UnitFileError } from "./unit-text.ts";

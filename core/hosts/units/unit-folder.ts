@@ -3,8 +3,8 @@
  * that say what is enabled, and links to /dev/null that mask (systemd.unit(5)).
  */
 import { mkdirSync, readFileSync, rmSync, type Stats } from "node:fs";
-import { lstatSync, symlinkSync } from "../../ground/platform/node/links.ts";
-import { namesAt, unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
+import { lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
+import { namesAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
 import type { HostTree } from "../files/host-tree.ts";
 
 const OWN = "/etc/systemd/system";

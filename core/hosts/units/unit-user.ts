@@ -1,10 +1,10 @@
 /** What systemd does between fork and exec: it finds the unit's user and groups, and gives them the unit's folders (systemd.exec(5)). */
 import { join } from "node:path";
-import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync } from "../../ground/platform/rights/fs.ts";
-import { ROOT, type User } from "../../ground/platform/rights/user.ts";
-import { fileError } from "../../ground/platform/system-words.ts";
-import { Accounts } from "../shell/accounts.ts";
-import type { HostFiles } from "../shell/world.ts";
+import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync } from "../../base/platform/permissions/fs.ts";
+import { ROOT, type User } from "../../base/platform/permissions/user.ts";
+import { fileError } from "../../base/platform/system-words.ts";
+import { Accounts } from "../../userland/accounts.ts";
+import type { HostFiles } from "../../userland/world.ts";
 import type { UnitFile } from "./unit-file.ts";
 
 /** A step before the program's own start has failed. */

@@ -1,5 +1,5 @@
 /** kubeconfig files as the parts of a cluster read them and kubeadm writes them: one server, and who one is to it. */
-import { goError } from "../../ground/platform/system-words.ts";
+import { goError } from "../../base/platform/system-words.ts";
 import { posix } from "node:path";
 import { parse } from "yaml";
 import { at, listAt, textAt } from "../server/kube-object.ts";

@@ -1,6 +1,6 @@
 /** Requests for certificates (kubernetes pkg/controller/certificates): those of kubelets are approved by RBAC, and what is approved is signed. */
-import type { Authority } from "../../ground/tls/authority.ts";
-import { subjectOf } from "../../ground/tls/requests.ts";
+import type { Authority } from "../../base/tls/authority.ts";
+import { subjectOf } from "../../base/tls/requests.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { requestIn } from "../server/signing-requests.ts";
 import { conditionOf, withStatusCondition } from "../server/conditions.ts";

@@ -2,7 +2,7 @@
  * The cluster as controllers see it: mirrors of some resources, fed by watches, and ways to write. Controllers look at the whole and
  * mend what is not as it should be; a write is followed by a look only when the mirror has come to it.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type KubeObject, RESOURCES } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { type DeleteOptions, PLAIN_DELETE } from "../server/delete-options.ts";

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { Api, Resource } from "../server/api.ts";
 import { PLAIN_DELETE } from "../server/delete-options.ts";
 import { EVERYTHING } from "../server/list-options.ts";

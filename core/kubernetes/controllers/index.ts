@@ -2,15 +2,15 @@
  * What an API server does by itself: it makes what every cluster has. Where a host has no kubelet that would run the other parts of a
  * control plane, they work in its process too: controller manager and scheduler, each led by whoever holds its Lease, and a pretended node.
  */
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { Api } from "../server/api.ts";
 import { type ApiAddress, bootstrap, ensureKubernetesService } from "./bootstrap.ts";
 import { Cluster, MIRRORED } from "./cluster.ts";
 import { InnerDoor } from "./inner-door.ts";
 import { Leader } from "./leader.ts";
 import { IDLE_MS, manage } from "./manager.ts";
-import { PretendedNode } from "./pretended/node.ts";
-import { PretendedPods } from "./pretended/pods.ts";
+import { PretendedNode } from "./simulated/node.ts";
+import { PretendedPods } from "./simulated/pods.ts";
 import { Scheduler } from "./scheduling/scheduler.ts";
 import type { KeyObject } from "node:crypto";
 

@@ -1,5 +1,5 @@
 /** Leader election by a Lease object (client-go tools/leaderelection): the holder renews; others take it when it was not renewed in time. */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { type JsonMap, microTimeText, numberAt, textAt } from "../server/kube-object.ts";

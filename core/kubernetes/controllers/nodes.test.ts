@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import type { Api } from "../server/api.ts";
 import { conditionOf, isReady } from "../server/conditions.ts";
 import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
 import { Cluster, MIRRORED } from "./cluster.ts";
 import { InnerDoor } from "./inner-door.ts";
-import { PretendedNode } from "./pretended/node.ts";
-import { PretendedPods } from "./pretended/pods.ts";
+import { PretendedNode } from "./simulated/node.ts";
+import { PretendedPods } from "./simulated/pods.ts";
 import { NodeLifecycle } from "./nodes.ts";
 import { taintsOf } from "./taints.ts";
 

@@ -1,5 +1,5 @@
 /** Looks again and again, one look at a time: soon after a change, otherwise when the last look said. */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 
 /** Changes that come within this time are looked at together. The first of them counts: a steady stream must not put the look off. */
 const GATHER_MS = 40;

@@ -3,7 +3,7 @@
  * (apiserver pkg/endpoints/handlers/negotiation, response.go).
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, type Status } from "./api-error.ts";
 import type { Call } from "./call.ts";

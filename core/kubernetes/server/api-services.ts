@@ -2,7 +2,7 @@
  * APIServices that name a Service (kube-aggregator, pkg/controllers/status/remote): their condition Available follows the Service and its
  * endpoints, and discovery reports those that are unavailable. No request is ever sent to one: its pods are simulated.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "./api-error.ts";
 import type { Api, Resource } from "./api.ts";

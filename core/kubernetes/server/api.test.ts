@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import type { ApiError } from "./api-error.ts";
 import { Api, type Resource } from "./api.ts";

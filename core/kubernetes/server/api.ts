@@ -2,7 +2,7 @@
  * All resources of one API server: the built-in ones and those of CustomResourceDefinitions, each with its reads and writes over
  * its store. HTTP and the controllers both come in here.
  */
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { type AdmissionWays, StandardAdmission, USUAL_PLUGINS } from "./admission/index.ts";
 import type { ClusterIps } from "./cluster-ips.ts";
@@ -22,8 +22,8 @@ import { WatchCache } from "./watch-cache.ts";
 import { Trace } from "./trace.ts";
 import { controllerAct } from "./trace-act.ts";
 import { type Surroundings, Writes } from "./writes.ts";
-import type { CacheFact, ObjectName } from "../../ground/probe/apiserver-channel.ts";
-import type { StoredAddresses } from "../../ground/platform/stored-addresses.ts";
+import type { CacheFact, ObjectName } from "../../base/probe/apiserver-channel.ts";
+import type { StoredAddresses } from "../../base/platform/stored-addresses.ts";
 import { registerExisting, registerWritten } from "./object-addresses.ts";
 
 export interface ApiOptions {

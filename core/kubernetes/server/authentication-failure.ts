@@ -1,8 +1,8 @@
 /** The reasons that kube-apiserver logs for a 401 (apiserver pkg/authentication). The client is told only "Unauthorized". */
 import type { X509Certificate } from "node:crypto";
-import { partsOf, subjectKeyIdOf } from "../../ground/tls/certificate-parts.ts";
-import { readDer } from "../../ground/tls/der.ts";
-import { EXTENSION } from "../../ground/tls/extensions.ts";
+import { partsOf, subjectKeyIdOf } from "../../base/tls/certificate-parts.ts";
+import { readDer } from "../../base/tls/der.ts";
+import { EXTENSION } from "../../base/tls/extensions.ts";
 
 const INVALID_TOKEN = "invalid bearer token";
 /** [0] keyIdentifier of an AuthorityKeyIdentifier */

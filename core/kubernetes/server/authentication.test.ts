@@ -1,7 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { describe, expect, it } from "vitest";
-import { Authority } from "../../ground/tls/authority.ts";
+import { Authority } from "../../base/tls/authority.ts";
 import { actingAs, Authentication, type AuthenticationOptions } from "./authentication.ts";
 import { type Authorize, refuse } from "./identity.ts";
 import { nodeAuthorizer } from "./node-authorizer.ts";

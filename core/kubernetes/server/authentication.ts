@@ -5,7 +5,7 @@
 import type { X509Certificate } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import type { TLSSocket } from "node:tls";
-import { PURPOSE, chainProblem, type PeerChain, peerChain } from "../../ground/tls/chain-problem.ts";
+import { PURPOSE, chainProblem, type PeerChain, peerChain } from "../../base/tls/chain-problem.ts";
 import { aggregate } from "./admission/write.ts";
 import { type ApiError, internalError, unauthorized } from "./api-error.ts";
 import { certificateFailure, tokenFailures } from "./authentication-failure.ts";

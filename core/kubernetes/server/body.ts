@@ -3,7 +3,7 @@
  * refused in the words of Go's decoders (apiserver pkg/endpoints/handlers, transformDecodeError and patch.go).
  */
 import type { IncomingMessage } from "node:http";
-import { JsonCutter, JsonSyntaxError } from "../../ground/proto/exact-json.ts";
+import { JsonCutter, JsonSyntaxError } from "../../base/proto/exact-json.ts";
 import { ApiError, badRequest, internal, tooLarge, unsupportedMediaType } from "./api-error.ts";
 import type { Kinds } from "./kinds.ts";
 import { isMap, type JsonMap } from "./kube-object.ts";

@@ -3,9 +3,9 @@
  * `compact_rev_key` and compacts to the revision of one interval ago, so that a client has that long to come back.
  */
 import type { Client } from "../../etcd/client/index.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { Compare, Compare_CompareResult, Compare_CompareTarget, PutRequest, RangeRequest, RequestOp } from "../../ground/proto/gen/etcdserverpb.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { Compare, Compare_CompareResult, Compare_CompareTarget, PutRequest, RangeRequest, RequestOp } from "../../base/proto/gen/etcdserverpb.ts";
 
 const KEY = Buffer.from("compact_rev_key");
 const CALL_MS = 10_000;

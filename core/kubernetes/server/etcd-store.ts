@@ -3,7 +3,7 @@
  * a write is a transaction on the key's mod_revision, a watch has prev_kv, progress_notify and the metadata hasleader.
  */
 import type { Client, Watches } from "../../etcd/client/index.ts";
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import {
   Compare_CompareResult,
   Compare_CompareTarget,
@@ -14,9 +14,9 @@ import {
   DeleteRangeRequest,
   type TxnResponse,
   type WatchResponse,
-} from "../../ground/proto/gen/etcdserverpb.ts";
-import { Event_EventType, type KeyValue as EtcdKeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
+import { Event_EventType, type KeyValue as EtcdKeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import type { EventLeases } from "./event-leases.ts";
 import {
   type KeyEvent,

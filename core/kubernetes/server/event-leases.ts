@@ -3,7 +3,7 @@
  * objects of a short while, so that thousands of events do not need thousands of leases.
  */
 import type { Client } from "../../etcd/client/index.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 
 /** A lease lives 5 % longer than its objects should, at most so much, s. */
 const REUSE_SHARE = 0.05;

@@ -4,7 +4,7 @@
  */
 import { type IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, forbidden, internal, methodNotAllowed, noSuchResource, type Status } from "./api-error.ts";
 import type { Api, Resource } from "./api.ts";

@@ -1,5 +1,5 @@
 /** /healthz, /livez and /readyz (apiserver pkg/server/healthz): named checks, and the one that asks etcd. */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { KeyValueStore } from "./key-value-store.ts";
 
 /** A linearizable read of <prefix>/health, at most one at a time; in between the last answer is told again (storage/storagebackend/factory). */

@@ -4,12 +4,12 @@
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { type ConnectionOptions, checkServerIdentity, type TLSSocket } from "node:tls";
-import type { Address, AddressBook } from "../../ground/platform/address-book.ts";
+import type { Address, AddressBook } from "../../base/platform/address-book.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, internal, internalError } from "./api-error.ts";
 import { isMap, listAt, numberAt, textAt } from "./kube-object.ts";
-import { dialWords } from "../../ground/tls/dial-words.ts";
-import { HttpsAgent } from "../../ground/tls/https-agent.ts";
+import { dialWords } from "../../base/tls/dial-words.ts";
+import { HttpsAgent } from "../../base/tls/https-agent.ts";
 
 export interface KubeletCredentials {
   /** --kubelet-client-certificate, --kubelet-client-key, --kubelet-certificate-authority, as read */

@@ -3,7 +3,7 @@
  * keeps a key of its own under <prefix>/masterleases/ that etcd lets go fifteen seconds after its last word, and each writes the
  * endpoints to what it finds there.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "./api-error.ts";
 import type { Api, Resource } from "./api.ts";

@@ -1,5 +1,5 @@
 /** Prometheus' text format. Labels are given as they are printed: `a="1",b="2"`. */
-import type { Histogram } from "../../ground/platform/histogram.ts";
+import type { Histogram } from "../../base/platform/histogram.ts";
 
 /** Upper bounds of kube-apiserver's latency histograms, s. */
 export const LATENCY_BOUNDS = [0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20, 30, 45, 60];

@@ -1,5 +1,5 @@
 /** The URLs in objects that this server connects to. In a lab it does so only if they were written through the lab's API. */
-import type { StoredAddresses } from "../../ground/platform/stored-addresses.ts";
+import type { StoredAddresses } from "../../base/platform/stored-addresses.ts";
 import type { KubeObject } from "../schema/index.ts";
 import type { Lookups, Write } from "./admission/write.ts";
 import { endOf, type KeyValueStore } from "./key-value-store.ts";

@@ -1,5 +1,5 @@
 /** What /metrics tells of this server: requests, watches and the process, by kube-apiserver's names (apiserver pkg/endpoints/metrics). */
-import { Histogram } from "../../ground/platform/histogram.ts";
+import { Histogram } from "../../base/platform/histogram.ts";
 import { VERSION } from "./discovery.ts";
 import { histogramText, LATENCY_BOUNDS, metricText } from "./metrics-text.ts";
 import type { RequestInfo } from "./request.ts";

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Client, Watches } from "../../etcd/client/index.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
 import type { ApiError } from "./api-error.ts";
 import type { Resource } from "./api.ts";
 import { EtcdStore } from "./etcd-store.ts";

@@ -2,7 +2,7 @@
  * How long a request may wait for etcd (apiserver pkg/endpoints/handlers/finisher and pkg/server/filters/timeout.go). A write fails with its
  * call to etcd, after 34 s. A read has 60 s, and is then answered by a filter that knows no content types.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { ApiError } from "./api-error.ts";
 import { StoreTimeout } from "./key-value-store.ts";
 import type { RequestInfo } from "./request.ts";

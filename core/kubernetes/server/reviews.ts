@@ -4,7 +4,7 @@
  */
 import { aggregate } from "./admission/write.ts";
 import { tokenFailures } from "./authentication-failure.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import { badRequest, internalError } from "./api-error.ts";
 import type { Authentication } from "./authentication.ts";
 import { type Attributes, type Authorize, type Rules, type User } from "./identity.ts";

@@ -3,7 +3,7 @@
  * that come back. A token holds while its account is there with the same uid, and the pod, secret or node that it is bound to.
  */
 import { createHash, createPublicKey, type KeyObject, sign, verify } from "node:crypto";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, conflict, invalid, notFound } from "./api-error.ts";
 import type { User } from "./identity.ts";

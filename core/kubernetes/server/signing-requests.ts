@@ -1,6 +1,6 @@
 /** CertificateSigningRequests as the server keeps them (kubernetes pkg/registry/certificates): who asked is its to say, and what was asked stays. */
-import { requestOfPem } from "../../ground/tls/requests.ts";
-import type { ReadRequest } from "../../ground/tls/signed.ts";
+import { requestOfPem } from "../../base/tls/requests.ts";
+import type { ReadRequest } from "../../base/tls/signed.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { isMap, type JsonMap, listAt, textAt } from "./kube-object.ts";
 

@@ -1,6 +1,6 @@
 /** What /metrics reports of the storage layer, by kube-apiserver's names (apiserver pkg/storage/etcd3/metrics). */
-import type { Clock } from "../../ground/platform/clock.ts";
-import { Histogram } from "../../ground/platform/histogram.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { Histogram } from "../../base/platform/histogram.ts";
 import { histogramText, LATENCY_BOUNDS, metricText } from "./metrics-text.ts";
 
 export type StorageOperation = "get" | "list" | "create" | "update" | "delete";

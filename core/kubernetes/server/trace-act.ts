@@ -1,6 +1,6 @@
 /** One request as it is followed: what it asked of etcd, where its answer came from, how it ended. */
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { EtcdOperation, ObjectName, RequestFact } from "../../ground/probe/apiserver-channel.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { EtcdOperation, ObjectName, RequestFact } from "../../base/probe/apiserver-channel.ts";
 import { ApiError } from "./api-error.ts";
 
 /** Calls to etcd that are told of one request; a list of many pages has more. */

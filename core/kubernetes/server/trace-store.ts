@@ -1,6 +1,6 @@
 /** The store with an eye on it: each call is noted for the request that made it, and what it says of etcd is remembered. */
 import type { Client } from "../../etcd/client/index.ts";
-import type { EtcdOperation } from "../../ground/probe/apiserver-channel.ts";
+import type { EtcdOperation } from "../../base/probe/apiserver-channel.ts";
 import type { KeyValue, KeyValueStore, KeyWatchListener, Page, Written } from "./key-value-store.ts";
 import { StoreError } from "./key-value-store.ts";
 import type { Trace } from "./trace.ts";

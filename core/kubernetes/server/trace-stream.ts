@@ -1,6 +1,6 @@
 /** One open watch as it is followed: how much was sent on it, up to which revision, and why it ended. */
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { StreamFact, ToldFact } from "../../ground/probe/apiserver-channel.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { StreamFact, ToldFact } from "../../base/probe/apiserver-channel.ts";
 
 export interface StreamStart {
   readonly from: StreamFact["from"];

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { ApiserverBatch, ApiserverRecord, RequestFact } from "../../ground/probe/apiserver-channel.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { ApiserverBatch, ApiserverRecord, RequestFact } from "../../base/probe/apiserver-channel.ts";
 import { Api, type Resource } from "./api.ts";
 import { ClusterIps } from "./cluster-ips.ts";
 import { noEncryption } from "./encryption-config.ts";

@@ -3,8 +3,8 @@
  * made on its behalf, found by the asynchronous context that they run in. Without a lab nothing is followed and nothing is kept.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { ApiserverBatch, ApiserverRecord, CacheFact, EtcdSight } from "../../ground/probe/apiserver-channel.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { ApiserverBatch, ApiserverRecord, CacheFact, EtcdSight } from "../../base/probe/apiserver-channel.ts";
 import { Act, type ActStart } from "./trace-act.ts";
 import { Stream, type StreamStart } from "./trace-stream.ts";
 

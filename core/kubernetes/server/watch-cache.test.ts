@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, onTestFinished } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { Api } from "./api.ts";
 import { parseContinue } from "./continue-token.ts";
 import { EVERYTHING } from "./list-options.ts";

@@ -3,8 +3,8 @@
  * pkg/storage/cacher). It serves lists, reads that ask for no more than "not older than", and all watches. It knows nothing of etcd's
  * revisions but what its watch tells: after a restore to an older revision it goes on with what it has, as Kubernetes' does.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { CacheFact } from "../../ground/probe/apiserver-channel.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { CacheFact } from "../../base/probe/apiserver-channel.ts";
 import { ApiError, expired, internal, tooLargeResourceVersion } from "./api-error.ts";
 import { StoreError } from "./key-value-store.ts";
 import type { KubeObject } from "../schema/index.ts";

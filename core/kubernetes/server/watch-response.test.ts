@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer, get, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import { EVERYTHING } from "./list-options.ts";
 import { memoryApi, TESTER } from "./testing/memory-api.ts";
 import { Stream } from "./trace-stream.ts";

@@ -3,7 +3,7 @@
  * pkg/endpoints/handlers/watch.go).
  */
 import type { ServerResponse } from "node:http";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import type { WatchForm } from "./answers.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, type Status } from "./api-error.ts";

@@ -1,6 +1,6 @@
 /** YAML read as kubectl and the API server read it (sigs.k8s.io/yaml): version 1.1, with exact integers and without dates. */
 import { type Document, parseDocument, visit } from "yaml";
-import { yamlValue } from "../../ground/platform/yaml-value.ts";
+import { yamlValue } from "../../base/platform/yaml-value.ts";
 import { jsonText, jsonValue } from "../schema/json-text.ts";
 
 export const KUBERNETES_YAML = { version: "1.1", intAsBigInt: true } as const;

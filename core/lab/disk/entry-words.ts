@@ -1,9 +1,9 @@
 /** What an entry of the log says, in one line: etcd's requests, conf changes, and what older members wrote. */
-import type { RequestOp, TxnRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
-import { ConfChange, ConfChangeType, ConfChangeV2, type Entry, EntryType } from "../../ground/proto/gen/raftpb.ts";
-import { Request as V2Request } from "../../ground/proto/gen/v2pb.ts";
-import { WireError } from "../../ground/proto/wire.ts";
+import type { RequestOp, TxnRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import { ConfChange, ConfChangeType, ConfChangeV2, type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
+import { Request as V2Request } from "../../base/proto/gen/v2pb.ts";
+import { WireError } from "../../base/proto/wire.ts";
 import { printable } from "./printable.ts";
 
 export interface EntryWords {

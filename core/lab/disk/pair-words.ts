@@ -1,11 +1,11 @@
 /** What a pair of etcd's buckets means, in one line (etcd server/storage/schema). */
 import { isTombstone, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
-import { AlarmMember } from "../../ground/proto/gen/etcdserverpb.ts";
-import { Role, User } from "../../ground/proto/gen/authpb.ts";
-import { Lease } from "../../ground/proto/gen/leasepb.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { ConfState } from "../../ground/proto/gen/raftpb.ts";
-import { WireError } from "../../ground/proto/wire.ts";
+import { AlarmMember } from "../../base/proto/gen/etcdserverpb.ts";
+import { Role, User } from "../../base/proto/gen/authpb.ts";
+import { Lease } from "../../base/proto/gen/leasepb.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { ConfState } from "../../base/proto/gen/raftpb.ts";
+import { WireError } from "../../base/proto/wire.ts";
 import { printable } from "./printable.ts";
 
 const hex = (id: bigint): string => BigInt.asUintN(64, id).toString(16);

@@ -7,7 +7,7 @@ import { Database } from "../../etcd/bbolt/database.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { findMeta } from "../../etcd/bbolt/find-meta.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
 
 const TRIES = 8;
 const CACHE_BYTES = 2 * 1024 * 1024;

@@ -2,16 +2,16 @@
  * The records of one WAL segment, any of them by its number. Only every so-manyth place is remembered, with the running CRC
  * there, so that a page is read from the nearest of them; a segment that has grown is read on from where it ended.
  */
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import type { DiskFile } from "../../ground/platform/disk.ts";
-import { Entry, HardState } from "../../ground/proto/gen/raftpb.ts";
-import { Metadata } from "../../ground/proto/gen/v2pb.ts";
-import { type Record, Snapshot } from "../../ground/proto/gen/walpb.ts";
-import { WireError } from "../../ground/proto/wire.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import type { DiskFile } from "../../base/platform/disk.ts";
+import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
+import { Metadata } from "../../base/proto/gen/v2pb.ts";
+import { type Record, Snapshot } from "../../base/proto/gen/walpb.ts";
+import { WireError } from "../../base/proto/wire.ts";
 import { RecordDecoder } from "../../etcd/wal/record-decoder.ts";
 import { recordTypes } from "../../etcd/wal/record.ts";
-import type { Damage } from "../contract/damage.ts";
-import type { WalRow } from "../contract/data-dir.ts";
+import type { Damage } from "../../contract/damage.ts";
+import type { WalRow } from "../../contract/data-dir.ts";
 import { damageOf } from "../library/damage.ts";
 import { entryWords } from "./entry-words.ts";
 

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Database } from "../../etcd/bbolt/database.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { WalRecords } from "./wal-records.ts";
 import { weakSpot } from "./weak-spots.ts";
 

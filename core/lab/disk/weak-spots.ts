@@ -3,11 +3,11 @@
  * (a value in the database: bbolt has checksums in its meta pages alone). Reads only.
  */
 import { openSync, readSync, closeSync, fstatSync } from "node:fs";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { FRAME_WORD_BYTES, readFrameWord } from "../../etcd/wal/record.ts";
-import type { DataFileKind, WalRow } from "../contract/data-dir.ts";
-import type { FileRegion } from "../contract/file-faults.ts";
-import { CommandError } from "../contract/host.ts";
+import type { DataFileKind, WalRow } from "../../contract/data-dir.ts";
+import type { FileRegion } from "../../contract/file-faults.ts";
+import { CommandError } from "../../contract/host.ts";
 import { PageMap } from "./page-map.ts";
 import { stableRead } from "./stable-read.ts";
 import type { WalRecords } from "./wal-records.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { noMemberFaults } from "../../ground/probe/faults.ts";
+import { noMemberFaults } from "../../base/probe/faults.ts";
 import { FaultBoard } from "./fault-board.ts";
 
 const ids = new Map([

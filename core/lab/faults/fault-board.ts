@@ -2,11 +2,11 @@
  * The faults in force: set, listed, undone. From them comes, for each member, the whole set that
  * it is to be told; process faults are on the board too, but are done to the process.
  */
-import { type LinkFault, type MemberFaults, noDiskFault, noLinkFault } from "../../ground/probe/faults.ts";
-import { type DiskFaultKind, diskFaults, hostFaults, isHostFault } from "../contract/host-faults/index.ts";
-import { CommandError } from "../contract/host.ts";
-import { isLinkFault, type LinkFaultKind, linkFaults } from "../contract/link-faults/index.ts";
-import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../contract/state.ts";
+import { type LinkFault, type MemberFaults, noDiskFault, noLinkFault } from "../../base/probe/faults.ts";
+import { type DiskFaultKind, diskFaults, hostFaults, isHostFault } from "../../contract/host-faults/index.ts";
+import { CommandError } from "../../contract/host.ts";
+import { isLinkFault, type LinkFaultKind, linkFaults } from "../../contract/link-faults/index.ts";
+import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../../contract/state.ts";
 
 /** id of the one fault that is on all members */
 export const SLOW_MOTION = "slow-motion";

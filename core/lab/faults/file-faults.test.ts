@@ -3,10 +3,10 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, 
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { Metadata } from "../../ground/proto/gen/v2pb.ts";
-import { Entry, HardState } from "../../ground/proto/gen/raftpb.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { Metadata } from "../../base/proto/gen/v2pb.ts";
+import { Entry, HardState } from "../../base/proto/gen/raftpb.ts";
 import { readWal } from "../../etcd/wal/read-records.ts";
 import { repairWal } from "../../etcd/wal/repair.ts";
 import { Wal } from "../../etcd/wal/wal.ts";

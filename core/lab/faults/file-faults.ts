@@ -4,17 +4,17 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { unlessInTheWay } from "../../ground/platform/node/in-the-way.ts";
-import { renameSync } from "../../ground/platform/node/rename.ts";
-import { replaceFile } from "../../ground/platform/node/replace-file.ts";
+import { unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { renameSync } from "../../base/platform/node/rename.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
-import { type FileFaultKind, hostFaults } from "../contract/host-faults/index.ts";
-import { CommandError } from "../contract/host.ts";
-import type { ActiveFault, FaultKind } from "../contract/state.ts";
+import { type FileFaultKind, hostFaults } from "../../contract/host-faults/index.ts";
+import { CommandError } from "../../contract/host.ts";
+import type { ActiveFault, FaultKind } from "../../contract/state.ts";
 import { type Flip, flipBit } from "./damage/bit.ts";
 import * as catalogue from "./damage/catalogue.ts";
 import type { Change, Damage, Wound } from "./damage/damage.ts";
-import type { PartName } from "../contract/parts.ts";
+import type { PartName } from "../../contract/parts.ts";
 import { misconfigure } from "./misconfigure.ts";
 import { hostPathOf, ORIGINALS, placeOfOriginal, placeOnHost, readUndoRecords, type Undo, type UndoRecord, writeUndoRecords } from "./undo-records.ts";
 import { holds, overwrite, OVERWRITTEN, undoStep } from "./undo-step.ts";

@@ -2,20 +2,20 @@
  * What a lab's faults do beside standing on the board: members are told, files are damaged and mended, processes are stopped, and
  * the timeline says so. This is the desk that shells and windows have in front of them.
  */
-import type { BitPlace, FaultDesk } from "../../hosts/shell/world.ts";
-import type { ChangeFeed } from "../observed/change-feed.ts";
-import type { Note } from "../observed/observation.ts";
-import { CommandError } from "../contract/host.ts";
-import { isHard } from "../contract/hard-faults.ts";
-import { type DiskFaultKind, diskFaults, type FileFaultKind, hostFaults, isHostFault } from "../contract/host-faults/index.ts";
-import type { LinkFaultKind } from "../contract/link-faults/index.ts";
-import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../contract/state.ts";
+import type { BitPlace, FaultDesk } from "../../userland/world.ts";
+import type { ChangeFeed } from "../observation/change-feed.ts";
+import type { Note } from "../observation/observation.ts";
+import { CommandError } from "../../contract/host.ts";
+import { isHard } from "../../contract/hard-faults.ts";
+import { type DiskFaultKind, diskFaults, type FileFaultKind, hostFaults, isHostFault } from "../../contract/host-faults/index.ts";
+import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
+import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../../contract/state.ts";
 import { FaultBoard, SLOW_MOTION, STEP_MODE, type StoredFault } from "./fault-board.ts";
 import type { FileFaults } from "./file-faults.ts";
-import { kernelSays } from "../../hosts/shell/kernel/log.ts";
+import { kernelSays } from "../../userland/kernel/log.ts";
 import { type LabHostMachine, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts";
 import type { Mail } from "./mail.ts";
-import type { PartName } from "../contract/parts.ts";
+import type { PartName } from "../../contract/parts.ts";
 
 export interface FaultParts {
   readonly files: FileFaults;

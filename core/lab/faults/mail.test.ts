@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { LabWord } from "../../ground/probe/channel.ts";
-import type { LetterRecord } from "../../ground/probe/records.ts";
+import type { LabWord } from "../../base/probe/channel.ts";
+import type { LetterRecord } from "../../base/probe/records.ts";
 import { Mail } from "./mail.ts";
 
 const letter = (number: number, more: Partial<LetterRecord> = {}): LetterRecord => ({

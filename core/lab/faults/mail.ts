@@ -2,10 +2,10 @@
  * Step mode as the lab sees it: what waits at each member, in the order in which it was written, until somebody lets it go or drops
  * it. The letters lie with the members; here is what they told of them.
  */
-import type { LabWord } from "../../ground/probe/channel.ts";
-import type { LetterRecord } from "../../ground/probe/records.ts";
-import { CommandError } from "../contract/host.ts";
-import type { MailView, WaitingLetter } from "../contract/state.ts";
+import type { LabWord } from "../../base/probe/channel.ts";
+import type { LetterRecord } from "../../base/probe/records.ts";
+import { CommandError } from "../../contract/host.ts";
+import type { MailView, WaitingLetter } from "../../contract/state.ts";
 
 /** The names that letters have in the lab: host/number. */
 function idOf(host: string, letter: number): string {

@@ -1,8 +1,8 @@
 /** A slip of the finger in the settings of a part of the control plane: one that people make, and find with the part's own log. */
 import { readFileSync } from "node:fs";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
-import { CommandError } from "../contract/host.ts";
-import { PART_WORDS, type PartName } from "../contract/parts.ts";
+import { CommandError } from "../../contract/host.ts";
+import { PART_WORDS, type PartName } from "../../contract/parts.ts";
 import { existing, type Wound } from "./damage/damage.ts";
 
 const manifestPath = (pod: string): string => `/etc/kubernetes/manifests/${pod}.yaml`;

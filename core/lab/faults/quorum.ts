@@ -1,6 +1,6 @@
 /** Whether a lab's faults leave a majority of its members that can elect a leader soon. An estimate: the lab does not know which members vote. */
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
-import type { ActiveFault } from "../contract/state.ts";
+import type { ActiveFault } from "../../contract/state.ts";
 
 export function mayElectLeader(hosts: readonly LabHostMachine[], faults: readonly ActiveFault[]): boolean {
   if (faults.some(({ kind }) => kind === "step-mode" || kind === "slow-motion")) return false;

@@ -1,11 +1,11 @@
 /** file-faults.json: for each file fault, what is needed to undo it. The file may come from another person's saved lab, so its paths are not trusted. */
 import { existsSync, realpathSync } from "node:fs";
 import { join } from "node:path";
-import { storedPath } from "../../ground/platform/node/file-names.ts";
-import { replaceFile } from "../../ground/platform/node/replace-file.ts";
+import { storedPath } from "../../base/platform/node/file-names.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
-import { bad } from "../contract/shapes.ts";
-import type { ActiveFault } from "../contract/state.ts";
+import { bad } from "../../contract/shapes.ts";
+import type { ActiveFault } from "../../contract/state.ts";
 import { readJsonFile } from "../json-file.ts";
 
 /** Paths are relative to the lab's directory, and contents are base64. */

@@ -1,8 +1,8 @@
 /** Undoes one change that a file fault made. Data that was written since then is never overwritten. */
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, statSync, writeSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { isInTheWay } from "../../ground/platform/node/in-the-way.ts";
-import { renameSync } from "../../ground/platform/node/rename.ts";
+import { isInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { renameSync } from "../../base/platform/node/rename.ts";
 import { readAt } from "../disk/weak-spots.ts";
 import { type BytesUndo, hostPathOf, type MovedUndo, placeOfOriginal, placeOnHost, shownPathOf, type Undo } from "./undo-records.ts";
 

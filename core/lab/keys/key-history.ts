@@ -3,10 +3,10 @@
  * step, at a cost that does not depend on the store. Earlier lives only a watch from the past tells, which has to pass all that was ever written.
  */
 import type { Client } from "../../etcd/client/index.ts";
-import { EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import { CommandError } from "../contract/host.ts";
-import type { Commands, KeyRevision } from "../contract/protocol.ts";
+import { EtcdError, StatusError } from "../../base/proto/errors.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import { CommandError } from "../../contract/host.ts";
+import type { Commands, KeyRevision } from "../../contract/protocol.ts";
 import { rangeAt } from "./range-pages.ts";
 
 type History = Commands["keys.history"]["reply"];

@@ -1,8 +1,8 @@
 /** One page of the keys below a prefix. Values are read only for those sizes that are wanted and that nobody knows. */
 import type { Client } from "../../etcd/client/index.ts";
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
-import type { Commands, KeySummary } from "../contract/protocol.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import type { Commands, KeySummary } from "../../contract/protocol.ts";
 import { rangeAt, rangePages } from "./range-pages.ts";
 
 /** Of values, read for their sizes alone: some pages of long ones. */

@@ -1,9 +1,9 @@
 /** The lab's own look into the store: lists, values and histories of keys, through the client API as any client has it. */
 import { type Channel, type ChannelOptions, Client, Credentials, type MemberChannel, type User } from "../../etcd/client/index.ts";
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
-import { CommandError } from "../contract/host.ts";
-import type { Commands, KeyDetail } from "../contract/protocol.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import { CommandError } from "../../contract/host.ts";
+import type { Commands, KeyDetail } from "../../contract/protocol.ts";
 import { keyHistory } from "./key-history.ts";
 import { type KnownSize, listKeys, summary } from "./key-list.ts";
 import { ServingChannel } from "./serving-channel.ts";

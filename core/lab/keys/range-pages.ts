@@ -3,8 +3,8 @@
  * values are: a thousand rows after some short ones may be a gigabyte, over which a member misses its heartbeats.
  */
 import type { Client } from "../../etcd/client/index.ts";
-import { Code, StatusError } from "../../ground/proto/errors.ts";
-import { RangeRequest, type RangeResponse } from "../../ground/proto/gen/etcdserverpb.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
+import { RangeRequest, type RangeResponse } from "../../base/proto/gen/etcdserverpb.ts";
 
 const CALL_MS = 5000;
 /** Rows with values: of the first page, and of any. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type CallOptions, type Channel, Client, ConnectionError } from "../../etcd/client/index.ts";
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { ServingChannel } from "./serving-channel.ts";
 
 const ERRORS = {

@@ -4,10 +4,10 @@
  * that pages belong together even where a restore has left two clusters. It moves on from one that is gone, has no leader or, for a read, is silent.
  */
 import { type CallOptions, type Channel, type ClientStream, ConnectionError, mayRepeat } from "../../etcd/client/index.ts";
-import { pause } from "../../ground/platform/pause.ts";
-import { Code, EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { KVService, type RangeRequest } from "../../ground/proto/gen/etcdserverpb.ts";
-import type { MethodInfo } from "../../ground/proto/wire.ts";
+import { pause } from "../../base/platform/pause.ts";
+import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { KVService, type RangeRequest } from "../../base/proto/gen/etcdserverpb.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
 
 /** A read that has no answer by then goes to the next member as well. */
 const SILENT_MS = 1000;

@@ -3,7 +3,7 @@
  * call without a token would be judged by that one: refused, and not for its token (etcd's server/auth, AuthInfoFromTLS).
  */
 import { authenticated, type CallOptions, type Channel, type ClientStream, Credentials, type User } from "../../etcd/client/index.ts";
-import type { MethodInfo } from "../../ground/proto/wire.ts";
+import type { MethodInfo } from "../../base/proto/wire.ts";
 
 export class SignedInChannel implements Channel {
   readonly endpoint: string;

@@ -3,9 +3,9 @@
  * have told each other, the URLs of initial-cluster, stays: it leads on to today's addresses by the hosts' books.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { namesAt, statAt } from "../../ground/platform/node/in-the-way.ts";
-import { replaceFile } from "../../ground/platform/node/replace-file.ts";
-import type { HostFiles } from "../../hosts/shell/world.ts";
+import { namesAt, statAt } from "../../base/platform/node/in-the-way.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import type { HostFiles } from "../../userland/world.ts";
 import type { HostAddress } from "../../hosts/addresses.ts";
 import { HOSTS_FILE } from "../../programs/hosts-file.ts";
 import { CONFIG_FILE } from "../../hosts/member/member-files.ts";

@@ -10,14 +10,14 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
-import * as host from "../../ground/platform/rights/fs.ts";
-import { LAB_TEMPLATES, type LabShape, nameProblem, settledShape, shapeProblem } from "../contract/labs.ts";
+import * as host from "../../base/platform/permissions/fs.ts";
+import { LAB_TEMPLATES, type LabShape, nameProblem, settledShape, shapeProblem } from "../../contract/labs.ts";
 import { lockLab, readLabFile, writeLabFile } from "./lab-file.ts";
 import { LabCatalogue } from "./catalogue.ts";
-import { readTar, type TarEntry, writeTar } from "../../hosts/shell/tar-archive.ts";
+import { readTar, type TarEntry, writeTar } from "../../userland/tar-archive.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { openOwners } from "../../hosts/files/host-owners.ts";
-import { replaceFile } from "../../ground/platform/node/replace-file.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
 
 const shape: LabShape = LAB_TEMPLATES[0]!.shape;
 let base: string;

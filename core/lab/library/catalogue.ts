@@ -7,8 +7,8 @@ import { existsSync, lstatSync, mkdirSync, readdirSync, realpathSync, renameSync
 import { rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { blockOf } from "../../hosts/addresses.ts";
-import { CommandError } from "../contract/host.ts";
-import { type LabShape, type LabSummary, nameProblem, settledShape, shapeProblem } from "../contract/labs.ts";
+import { CommandError } from "../../contract/host.ts";
+import { type LabShape, type LabSummary, nameProblem, settledShape, shapeProblem } from "../../contract/labs.ts";
 import { hasLab, isOpen, type LabFile, LabFolderError, lockLab, readLabFile, shapeOf, wasLocked, writeLabFile } from "./lab-file.ts";
 import { ARCHIVE_ENDING, ArchiveError, openArchive, type Progress, saveArchive, sweepParts } from "./archive.ts";
 import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";

@@ -2,8 +2,8 @@
 import { constants, existsSync } from "node:fs";
 import { chmod, copyFile, lstat, mkdir, readdir, utimes } from "node:fs/promises";
 import { join, posix, relative, sep } from "node:path";
-import { lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
-import { shownName, storedPath } from "../../ground/platform/node/file-names.ts";
+import { lstatSync, readlinkSync, symlinkSync } from "../../base/platform/node/links.ts";
+import { shownName, storedPath } from "../../base/platform/node/file-names.ts";
 import { ORIGINALS } from "../faults/undo-records.ts";
 import { portableTarget, storedTarget } from "./host-links.ts";
 import { isLockFile } from "./lab-file.ts";

@@ -1,9 +1,9 @@
 /** What the readers of files throw, as damage with the place it is at, in the host's own names. */
 import { BboltError } from "../../etcd/bbolt/errors.ts";
-import { DiskError } from "../../ground/platform/disk.ts";
+import { DiskError } from "../../base/platform/disk.ts";
 import { SnapError } from "../../etcd/snap/snap-error.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
-import type { Damage } from "../contract/damage.ts";
+import type { Damage } from "../../contract/damage.ts";
 
 /** A whole page holds a record that cannot be what its bucket holds. */
 export class UnreadableRecord extends Error {

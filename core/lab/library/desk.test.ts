@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, utimesSync,
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { WindowSession } from "../carrier/window-session.ts";
-import type { HostFrame } from "../contract/protocol.ts";
-import { LAB_TEMPLATES, type LabShape, type LabSummary } from "../contract/labs.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { WindowSession } from "../ui-server/window-session.ts";
+import type { HostFrame } from "../../contract/protocol.ts";
+import { LAB_TEMPLATES, type LabShape, type LabSummary } from "../../contract/labs.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { type FakeMember, fakeMembers } from "../testing/fake-members.ts";
 import { LabCatalogue } from "./catalogue.ts";

@@ -2,10 +2,10 @@
  * Several labs at a time: those that run in this process, the library that they come from, and the windows, each of which
  * shows one. What a window leaves goes on running or is stopped, as its user said; a lab ends with its process at the latest.
  */
-import { CommandError, type LabHosts, type WindowHost } from "../contract/host.ts";
-import { isPassingLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../contract/labs.ts";
+import { CommandError, type LabHosts, type WindowHost } from "../../contract/host.ts";
+import { isPassingLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../../contract/labs.ts";
 import type { Lab } from "../lab.ts";
-import type { DrillCommands } from "../contract/drills.ts";
+import type { DrillCommands } from "../../contract/drills.ts";
 import { DOCUMENT_ENDING } from "./archive.ts";
 import { copyToHome } from "./handed-file.ts";
 import { Imports } from "./imports.ts";
@@ -14,7 +14,7 @@ import type { LabCatalogue } from "./catalogue.ts";
 import { type DrillsHost, isDrillLab, type MakeDrillsHost } from "./drills-host.ts";
 import { type DeskCommand, LabWindow } from "./lab-window.ts";
 import { TourLab } from "./tour-lab.ts";
-import { PLAIN_SHAPE } from "../contract/labs.ts";
+import { PLAIN_SHAPE } from "../../contract/labs.ts";
 
 export interface DeskOptions {
   readonly catalogue: LabCatalogue;

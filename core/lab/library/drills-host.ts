@@ -2,7 +2,7 @@
  * How drills, which stand above labs, are reached from the desk below them: whoever carries both hands the desk a way to make
  * this. A drill runs on a lab of its own that belongs to no library; windows can show it like any other.
  */
-import type { DrillCommands } from "../contract/drills.ts";
+import type { DrillCommands } from "../../contract/drills.ts";
 import type { Lab } from "../lab.ts";
 
 export interface DrillsHost {

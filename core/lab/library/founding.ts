@@ -4,16 +4,16 @@
  * What was interrupted goes on at the next opening.
  */
 import type { Client } from "../../etcd/client/index.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import { Permission_Type } from "../../ground/proto/gen/authpb.ts";
-import { AuthService, ClusterService } from "../../ground/proto/gen/etcdserverpb.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
-import { APP_PREFIX, LAB_USERS } from "../contract/labs.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { EtcdError, StatusError } from "../../base/proto/errors.ts";
+import { Permission_Type } from "../../base/proto/gen/authpb.ts";
+import { AuthService, ClusterService } from "../../base/proto/gen/etcdserverpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import { APP_PREFIX, LAB_USERS } from "../../contract/labs.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
-import { runScript } from "../../hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
-import type { ShellWorld } from "../../hosts/shell/world.ts";
+import { runScript } from "../../userland/script-runner.ts";
+import { CapturingTerminal } from "../../userland/terminal.ts";
+import type { ShellWorld } from "../../userland/world.ts";
 import { TEMPLATE_CONFIG } from "../../programs/kubeadm/configuration.ts";
 
 export interface FoundingOptions {

@@ -3,9 +3,9 @@ import { statSync } from "node:fs";
 import { copyFile, open, rename, utimes } from "node:fs/promises";
 import { parse } from "node:path";
 import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
-import { CommandError } from "../contract/host.ts";
-import { beginsAsRecording } from "../contract/recording-pack.ts";
-import type { HostFiles } from "../../hosts/shell/world.ts";
+import { CommandError } from "../../contract/host.ts";
+import { beginsAsRecording } from "../../contract/recording-pack.ts";
+import type { HostFiles } from "../../userland/world.ts";
 
 const HEAD_BYTES = 80;
 const GZIP = 0x1f8b;

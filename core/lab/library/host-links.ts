@@ -4,8 +4,8 @@
  */
 import { existsSync, readdirSync, realpathSync, renameSync, rmSync } from "node:fs";
 import { join, posix } from "node:path";
-import { placesBelow } from "../../ground/platform/node/follow-links.ts";
-import { linksAreFiles, lstatSync, readlinkSync, symlinkSync } from "../../ground/platform/node/links.ts";
+import { placesBelow } from "../../base/platform/node/follow-links.ts";
+import { linksAreFiles, lstatSync, readlinkSync, symlinkSync } from "../../base/platform/node/links.ts";
 import { ORIGINALS, readUndoRecords } from "../faults/undo-records.ts";
 
 /** The name of an original starts with the host that it came from. */

@@ -1,6 +1,6 @@
 /** Saved labs that are being unpacked for windows: how far each is, and how it is cancelled. */
-import { CommandError } from "../contract/host.ts";
-import type { ImportProgress } from "../contract/labs.ts";
+import { CommandError } from "../../contract/host.ts";
+import type { ImportProgress } from "../../contract/labs.ts";
 import type { LabCatalogue } from "./catalogue.ts";
 
 type Imported = Awaited<ReturnType<LabCatalogue["import"]>>;

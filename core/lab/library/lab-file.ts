@@ -2,13 +2,13 @@
 import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, linkSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { decodeText } from "../../ground/platform/decode-text.ts";
-import { isHeld, isLocked, lockFileNow, locksHold } from "../../ground/platform/node/file-lock.ts";
-import { replaceFile } from "../../ground/platform/node/replace-file.ts";
+import { decodeText } from "../../base/platform/decode-text.ts";
+import { isHeld, isLocked, lockFileNow, locksHold } from "../../base/platform/node/file-lock.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { APISERVER_PORT, type HostAddress } from "../../hosts/addresses.ts";
-import { laterFormat } from "../contract/later-format.ts";
-import { type LabShape, nameProblem, PLAIN_SHAPE, settledShape, shapeProblem } from "../contract/labs.ts";
-import { isEtcdMinor } from "../../ground/platform/etcd-versions.ts";
+import { laterFormat } from "../../contract/later-format.ts";
+import { type LabShape, nameProblem, PLAIN_SHAPE, settledShape, shapeProblem } from "../../contract/labs.ts";
+import { isEtcdMinor } from "../../base/platform/etcd-versions.ts";
 
 export interface LabFile {
   readonly name: string;

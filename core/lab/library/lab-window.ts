@@ -1,9 +1,9 @@
 /** One window among several: the lab that it shows now, and the way to another. */
-import { type ChangesFrame, type WindowHost } from "../contract/host.ts";
-import type { DrillCommands } from "../contract/drills.ts";
-import type { LabsCommands } from "../contract/labs.ts";
-import type { CommandName } from "../contract/protocol.ts";
-import type { LabState } from "../contract/state.ts";
+import { type ChangesFrame, type WindowHost } from "../../contract/host.ts";
+import type { DrillCommands } from "../../contract/drills.ts";
+import type { LabsCommands } from "../../contract/labs.ts";
+import type { CommandName } from "../../contract/protocol.ts";
+import type { LabState } from "../../contract/state.ts";
 import type { Lab } from "../lab.ts";
 
 /** What is no one lab's. */

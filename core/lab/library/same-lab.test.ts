@@ -4,10 +4,10 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlink
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { runScript } from "../../hosts/shell/script-runner.ts";
-import { CapturingTerminal } from "../../hosts/shell/terminal.ts";
-import { type LabShape, PLAIN_SHAPE } from "../contract/labs.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { runScript } from "../../userland/script-runner.ts";
+import { CapturingTerminal } from "../../userland/terminal.ts";
+import { type LabShape, PLAIN_SHAPE } from "../../contract/labs.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { fakeMembers } from "../testing/fake-members.ts";
 import { killedAt } from "../testing/killed-at.ts";

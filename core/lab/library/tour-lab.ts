@@ -1,7 +1,7 @@
 /** The lab of a tour: made for it and deleted after it, so that a tour may kill and overwrite without asking whose work that is. One at a time. */
 import { rm } from "node:fs/promises";
-import { CommandError } from "../contract/host.ts";
-import { type LabShape, TOUR_LAB } from "../contract/labs.ts";
+import { CommandError } from "../../contract/host.ts";
+import { type LabShape, TOUR_LAB } from "../../contract/labs.ts";
 import type { Lab } from "../lab.ts";
 import type { LabCatalogue } from "./catalogue.ts";
 

@@ -1,10 +1,10 @@
 /** What a host's member was told to do: the flags of its unit, its config file, its environment; and what it said it took. */
 import { readFileSync, statSync } from "node:fs";
 import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
-import type { MemberConfiguration, Setting } from "../contract/member-page.ts";
+import type { MemberConfiguration, Setting } from "../../contract/member-page.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import { parseUnit } from "../../hosts/units/unit-file.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** etcd's first line with what it runs with. */
 const STARTING = "starting an etcd server";

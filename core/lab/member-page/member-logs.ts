@@ -1,6 +1,6 @@
 /** Members' logs for windows: the newest lines on demand, new ones as they come while somebody looks. Bounded, and what was left out is counted. */
-import type { JournalLine } from "../../hosts/shell/world.ts";
-import { LOG_LINES_MAX, type LogLineView } from "../contract/member-page.ts";
+import type { JournalLine } from "../../userland/world.ts";
+import { LOG_LINES_MAX, type LogLineView } from "../../contract/member-page.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
 import { logLine } from "../../hosts/log-lines.ts";
 

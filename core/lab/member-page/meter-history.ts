@@ -1,6 +1,6 @@
 /** The last minutes of a member's own measurements, a sample for each record that it told. */
-import type { MetersRecord } from "../../ground/probe/records.ts";
-import { type MeterSample, SAMPLES_MAX } from "../contract/member-page.ts";
+import type { MetersRecord } from "../../base/probe/records.ts";
+import { type MeterSample, SAMPLES_MAX } from "../../contract/member-page.ts";
 
 type Totals = readonly [count: number, sumMs: number];
 

@@ -2,8 +2,8 @@
  * What nobody tells unasked and the recording is to have all the same: watchers, leases, certificates and snapshot files, at a pace that
  * costs next to nothing, and only while a window is there.
  */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { WATCHING_EVERY_MS } from "../contract/recording.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { WATCHING_EVERY_MS } from "../../contract/recording.ts";
 
 /** The hosts' files are searched at every so many glances at watchers. */
 const SNAPSHOTS_EVERY = 3;

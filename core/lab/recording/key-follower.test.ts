@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test } from "vitest";
 import type { Client } from "../../etcd/client/index.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import {
   type RangeRequest,
   type RangeResponse,
@@ -9,9 +9,9 @@ import {
   type WatchRequest,
   type WatchResponse,
   WatchResponse as WatchResponses,
-} from "../../ground/proto/gen/etcdserverpb.ts";
-import { type Event, Event as Events, KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { KeyBook } from "../contract/key-book.ts";
+} from "../../base/proto/gen/etcdserverpb.ts";
+import { type Event, Event as Events, KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { KeyBook } from "../../contract/key-book.ts";
 import { KeyFollower } from "./key-follower.ts";
 
 /** As much of a store as a follower uses: its life can begin anew, its connection can end. */

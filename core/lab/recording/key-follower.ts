@@ -3,10 +3,10 @@
  * pauses it goes on where it was, for the store keeps what was missed; a store that was restored to an earlier time is read anew.
  */
 import type { Client } from "../../etcd/client/index.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import type { Event } from "../../ground/proto/gen/mvccpb.ts";
-import { type KeyBook, type KeyStep, KEPT_VALUE_BYTES } from "../contract/key-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import type { Event } from "../../base/proto/gen/mvccpb.ts";
+import { type KeyBook, type KeyStep, KEPT_VALUE_BYTES } from "../../contract/key-book.ts";
 import { rangePages } from "../keys/range-pages.ts";
 import { holdsSecret } from "./secrets.ts";
 

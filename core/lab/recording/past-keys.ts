@@ -3,10 +3,10 @@
  * (a time when no window was there, a long value, an older life) the store itself is asked for, by revision.
  */
 import { crc32 } from "node:zlib";
-import { CommandError } from "../contract/host.ts";
-import type { KeyBook } from "../contract/key-book.ts";
-import type { Commands } from "../contract/protocol.ts";
-import { wrapMember } from "../contract/recording-pack.ts";
+import { CommandError } from "../../contract/host.ts";
+import type { KeyBook } from "../../contract/key-book.ts";
+import type { Commands } from "../../contract/protocol.ts";
+import { wrapMember } from "../../contract/recording-pack.ts";
 import type { KnownSize } from "../keys/key-list.ts";
 import type { Keys } from "../keys/keys.ts";
 import { deflateQuickly } from "./deflate.ts";

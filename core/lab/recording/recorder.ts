@@ -3,10 +3,10 @@
  * that is full is packed beside the loop; what is over the bound in bytes or in time goes, the oldest first.
  */
 import { crc32 } from "node:zlib";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { type ChangesFrame, CommandError } from "../contract/host.ts";
-import type { Change } from "../contract/protocol.ts";
-import { wrapMember } from "../contract/recording-pack.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { type ChangesFrame, CommandError } from "../../contract/host.ts";
+import type { Change } from "../../contract/protocol.ts";
+import { wrapMember } from "../../contract/recording-pack.ts";
 import {
   type Answers,
   NO_VIEWS,
@@ -16,9 +16,9 @@ import {
   type RecordingSpan,
   type Views,
   WATCHING_EVERY_MS,
-} from "../contract/recording.ts";
-import { withTail, withViews } from "../contract/replay.ts";
-import type { LabState } from "../contract/state.ts";
+} from "../../contract/recording.ts";
+import { withTail, withViews } from "../../contract/replay.ts";
+import type { LabState } from "../../contract/state.ts";
 
 /** A segment ends after this, ... */
 const SEGMENT_MS_MAX = 15_000;

@@ -1,12 +1,12 @@
 /** A recording's file in the place of a lab: the same contract, without any cluster. Its window shows the past and nothing else. */
 import { open } from "node:fs/promises";
 import { basename } from "node:path";
-import { type ChangesFrame, CommandError, type LabHost } from "../contract/host.ts";
-import { KeyBook } from "../contract/key-book.ts";
-import type { CommandName, Commands } from "../contract/protocol.ts";
-import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../contract/recording-file.ts";
-import { RecordingError } from "../contract/recording-pack.ts";
-import type { LabState } from "../contract/state.ts";
+import { type ChangesFrame, CommandError, type LabHost } from "../../contract/host.ts";
+import { KeyBook } from "../../contract/key-book.ts";
+import type { CommandName, Commands } from "../../contract/protocol.ts";
+import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../../contract/recording-file.ts";
+import { RecordingError } from "../../contract/recording-pack.ts";
+import type { LabState } from "../../contract/state.ts";
 import { PastKeys } from "./past-keys.ts";
 
 /** @throws RecordingError, or the system's error when the file cannot be read */

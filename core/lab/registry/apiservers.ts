@@ -1,7 +1,7 @@
 /** What the API servers of a lab told: how each is now, and the last requests of all of them. Bounded; the oldest go first. */
-import type { ApiserverHello, ApiserverRecord, ApiserverWord, CachesFact, HeardFact, StreamFact, ToldFact } from "../../ground/probe/apiserver-channel.ts";
-import { keptRequests } from "../contract/kube-commands.ts";
-import type { ApiserverView, KubeRequest } from "../contract/kubernetes.ts";
+import type { ApiserverHello, ApiserverRecord, ApiserverWord, CachesFact, HeardFact, StreamFact, ToldFact } from "../../base/probe/apiserver-channel.ts";
+import { keptRequests } from "../../contract/kube-commands.ts";
+import type { ApiserverView, KubeRequest } from "../../contract/kubernetes.ts";
 
 const HEARD_MAX = 6000;
 const TOLD_MAX = 6000;

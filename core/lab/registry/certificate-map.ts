@@ -1,9 +1,9 @@
 /** The certificates of a host as they lie there now: who has signed each, found by its signature, and what it is for, known by its place. */
 import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
-import { namesAt } from "../../ground/platform/node/in-the-way.ts";
-import type { HostFiles } from "../../hosts/shell/world.ts";
-import type { CertificateUse, HeldCertificate } from "../contract/kubernetes.ts";
+import { namesAt } from "../../base/platform/node/in-the-way.ts";
+import type { HostFiles } from "../../userland/world.ts";
+import type { CertificateUse, HeldCertificate } from "../../contract/kubernetes.ts";
 
 const K = "/etc/kubernetes";
 const ETCD = "/etc/etcd/pki";

@@ -1,7 +1,7 @@
 /** One key of /registry as the object that it holds. What cannot be read says why: sealed, of a kind nobody knows, damaged. */
 import type * as Schema from "../../kubernetes/schema/index.ts";
-import type { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { type ObjectDetail, type ObjectName, type ObjectSummary, type StoredForm, VALUE_BYTES_MAX } from "../contract/kubernetes.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { type ObjectDetail, type ObjectName, type ObjectSummary, type StoredForm, VALUE_BYTES_MAX } from "../../contract/kubernetes.ts";
 import type { Places } from "./places.ts";
 
 const ENCRYPTED = "k8s:enc:";

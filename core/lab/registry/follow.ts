@@ -3,8 +3,8 @@
  * controller's write counts as a consequence only where that can be known: its transaction compared with a revision of the chain, or its
  * object belongs to one that the chain wrote last. Pure over what was told.
  */
-import { isDoneWrite } from "../contract/kube-commands.ts";
-import { type FollowedRequest, type KubeRequest, type ObjectName, requestName, type WrittenRevision } from "../contract/kubernetes.ts";
+import { isDoneWrite } from "../../contract/kube-commands.ts";
+import { type FollowedRequest, type KubeRequest, type ObjectName, requestName, type WrittenRevision } from "../../contract/kubernetes.ts";
 import type { Heard, Told } from "./apiservers.ts";
 
 const FOLLOWED_MAX = 250;

@@ -1,8 +1,8 @@
 /** The objects under /registry, read from whatever member serves, as any client reads. The types are loaded when somebody looks first. */
 import type { Client } from "../../etcd/client/index.ts";
-import type { RangeRequest, RangeResponse } from "../../ground/proto/gen/etcdserverpb.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
-import { type KubernetesCommands, type ObjectSummary, REGISTRY_KEYS_MAX, type ResourceCount } from "../contract/kubernetes.ts";
+import type { RangeRequest, RangeResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import { type KubernetesCommands, type ObjectSummary, REGISTRY_KEYS_MAX, type ResourceCount } from "../../contract/kubernetes.ts";
 import { rangePages } from "../keys/range-pages.ts";
 import { detailOf, readObject } from "./decode-object.ts";
 import { Places } from "./places.ts";

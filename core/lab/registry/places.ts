@@ -1,5 +1,5 @@
 /** Which part of a key below /registry is the resource, which the namespace and which the name (kube/schema/resources.ts has the renames). */
-import type { RegistryPlace } from "../contract/kubernetes.ts";
+import type { RegistryPlace } from "../../contract/kubernetes.ts";
 import type { RESOURCES } from "../../kubernetes/schema/index.ts";
 
 type Known = Pick<(typeof RESOURCES)[number], "kind" | "namespaced" | "storagePrefix">;

@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { encodeStored, decodeStored, RESOURCES, unknownFields, yamlText } from "../../kubernetes/schema/index.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import type { EtcdOperation, RequestFact, StreamFact } from "../../ground/probe/apiserver-channel.ts";
-import { commandsOf } from "../contract/kube-commands.ts";
-import type { KubeRequest } from "../contract/kubernetes.ts";
-import { checkArgs } from "../contract/check.ts";
-import { RequestWays } from "../observed/request-ways.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import type { EtcdOperation, RequestFact, StreamFact } from "../../base/probe/apiserver-channel.ts";
+import { commandsOf } from "../../contract/kube-commands.ts";
+import type { KubeRequest } from "../../contract/kubernetes.ts";
+import { checkArgs } from "../../contract/check.ts";
+import { RequestWays } from "../observation/request-ways.ts";
 import { Apiservers } from "./apiservers.ts";
 import { detailOf, readObject } from "./decode-object.ts";
 import { follow } from "./follow.ts";

@@ -1,14 +1,14 @@
 /** The lab's eye on Kubernetes: objects in their keys, API servers as they told, commands followed through both. */
 import type { Client } from "../../etcd/client/index.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import type { ApiserverWord } from "../../ground/probe/apiserver-channel.ts";
-import type { ApiserverView, KubernetesCommands, KubeRequest, WrittenRevision } from "../contract/kubernetes.ts";
-import type { RequestWay } from "../contract/state.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { ApiserverWord } from "../../base/probe/apiserver-channel.ts";
+import type { ApiserverView, KubernetesCommands, KubeRequest, WrittenRevision } from "../../contract/kubernetes.ts";
+import type { RequestWay } from "../../contract/state.ts";
 import { Apiservers } from "./apiservers.ts";
 import { follow } from "./follow.ts";
 import { Objects } from "./objects.ts";
-import type { Note } from "../observed/observation.ts";
-import { NodeNotes } from "../observed/part-notes.ts";
+import type { Note } from "../observation/observation.ts";
+import { NodeNotes } from "../observation/part-notes.ts";
 
 /** News are gathered so long before windows are told. */
 const GATHER_MS = 150;

@@ -1,5 +1,5 @@
 /** What differs between two sets of keys. Pure. */
-import { DIFF_ROWS_MAX, type DifferenceKind, type DifferenceRow } from "../contract/snapshots.ts";
+import { DIFF_ROWS_MAX, type DifferenceKind, type DifferenceRow } from "../../contract/snapshots.ts";
 import type { KeyAt, KeyState } from "./key-state.ts";
 
 export interface Difference {

@@ -1,8 +1,8 @@
 /** The records of a database's bucket `key`, in turns, so that a large file does not keep others waiting. */
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import { isRevision, isTombstone, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { WireError } from "../../ground/proto/wire.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { WireError } from "../../base/proto/wire.ts";
 import { UnreadableRecord } from "../library/damage.ts";
 
 export interface KeyRecord {

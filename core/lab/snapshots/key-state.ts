@@ -2,9 +2,9 @@
 import { Database } from "../../etcd/bbolt/database.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
-import { crc32c } from "../../ground/platform/crc32c.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { rangePages } from "../keys/range-pages.ts";
 import { keyRecords } from "./key-records.ts";
 

@@ -1,8 +1,8 @@
 /** A file of the user's comes to a host part by part, since a browser tells no paths. It gets its name when it is whole. */
 import { appendFile, rename, stat, writeFile } from "node:fs/promises";
-import type { HostFiles } from "../../hosts/shell/world.ts";
-import { CommandError } from "../contract/host.ts";
-import type { SnapshotPart } from "../contract/snapshots.ts";
+import type { HostFiles } from "../../userland/world.ts";
+import { CommandError } from "../../contract/host.ts";
+import type { SnapshotPart } from "../../contract/snapshots.ts";
 
 /** @throws CommandError when a part is missing before this one; the system's error */
 export async function receivePart(files: HostFiles, { path, offset, data, last }: SnapshotPart): Promise<void> {

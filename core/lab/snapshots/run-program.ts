@@ -1,6 +1,6 @@
 /** Runs etcdctl or etcdutl as somebody at a host's shell would, and keeps what it says. */
 import type { Program, ProgramOutput } from "../../programs/program.ts";
-import type { ShellHost } from "../../hosts/shell/world.ts";
+import type { ShellHost } from "../../userland/world.ts";
 
 const OUTPUT_CHARS_MAX = 64 * 1024;
 

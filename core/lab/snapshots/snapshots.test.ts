@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { createLab } from "../lab.ts";
 import { fakeMembers } from "../testing/fake-members.ts";
 

@@ -5,7 +5,7 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { setTimeout } from "node:timers/promises";
 import { constants, createGzip } from "node:zlib";
-import { writeTar } from "../../hosts/shell/tar-archive.ts";
+import { writeTar } from "../../userland/tar-archive.ts";
 
 const SIZE = 200 * 1024 ** 2;
 

@@ -1,6 +1,6 @@
 /** Members that are no processes: they say hello, are ready, hear words and end, as a test tells them to. */
-import type { LabWord, MemberWord } from "../../ground/probe/channel.ts";
-import type { ProbeRecord } from "../../ground/probe/records.ts";
+import type { LabWord, MemberWord } from "../../base/probe/channel.ts";
+import type { ProbeRecord } from "../../base/probe/records.ts";
 import type { MemberProcess, MemberSpawn, SpawnMember } from "../../hosts/member/member-process.ts";
 
 /** What it is told and tells is a member's; a test that starts another program speaks to it in that program's words. */

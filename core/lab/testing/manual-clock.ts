@@ -1,5 +1,5 @@
 /** A clock that a test moves by hand. */
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 
 export class ManualClock implements Clock {
   private time = 1_000_000;

@@ -2,10 +2,10 @@
 import type { Bucket } from "../../etcd/bbolt/bucket.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import { isTombstone, mainOf } from "../../etcd/mvcc/revision.ts";
-import { crc32c } from "../../ground/platform/crc32c.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { existsSync } from "../../ground/platform/rights/fs.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { crc32c } from "../../base/platform/crc32c.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { existsSync } from "../../base/platform/permissions/fs.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { DecodeError } from "../../kubernetes/schema/index.ts";
 import { ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";

@@ -1,6 +1,6 @@
 /** auger: Kubernetes' objects as etcd has them, read and written by people. Its commands and flags are those of etcd-io/auger. */
-import { readFileSync } from "../../ground/platform/rights/fs.ts";
-import { unreadWords } from "../../ground/platform/system-words.ts";
+import { readFileSync } from "../../base/platform/permissions/fs.ts";
+import { unreadWords } from "../../base/platform/system-words.ts";
 import { encodeStored, readObject } from "../../kubernetes/schema/index.ts";
 import { type Command, Exit, ExitError, runCommand } from "../cobra/command.ts";
 import type { FlagDefinition, FlagKind, FlagSet } from "../cobra/flags.ts";

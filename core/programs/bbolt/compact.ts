@@ -1,8 +1,8 @@
 /** bbolt compact: a copy whose pages are full. */
 import type { Bucket } from "../../etcd/bbolt/bucket.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { statSync } from "../../ground/platform/rights/fs.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { statSync } from "../../base/platform/permissions/fs.ts";
 import { atLeast, type Command } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";

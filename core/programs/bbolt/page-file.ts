@@ -3,8 +3,8 @@ import { alignedBuffer } from "../../etcd/bbolt/bytes.ts";
 import { findMeta } from "../../etcd/bbolt/find-meta.ts";
 import type { Meta } from "../../etcd/bbolt/meta.ts";
 import { readPageHeader } from "../../etcd/bbolt/page.ts";
-import type { DiskFile } from "../../ground/platform/disk.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import type { DiskFile } from "../../base/platform/disk.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { failure } from "./source.ts";
 
 export class PageFile {

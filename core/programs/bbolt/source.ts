@@ -2,8 +2,8 @@
 import { Database } from "../../etcd/bbolt/database.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { statSync } from "../../ground/platform/rights/fs.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { statSync } from "../../base/platform/permissions/fs.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import { goFileError } from "../go/file-error.ts";

@@ -2,8 +2,8 @@
 import { Database } from "../../etcd/bbolt/database.ts";
 import { decodeMetaPage, encodeMetaPage, isBadMeta, type Meta } from "../../etcd/bbolt/meta.ts";
 import { pageTypeName, readPageHeader, writePageHeader } from "../../etcd/bbolt/page.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { closeSync, copyFileSync, existsSync, openSync, writeSync } from "../../ground/platform/rights/fs.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { closeSync, copyFileSync, existsSync, openSync, writeSync } from "../../base/platform/permissions/fs.ts";
 import { type Command, exactlyOne } from "../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../cobra/flags.ts";
 import { goQuote } from "../go/quote.ts";

@@ -2,7 +2,7 @@
  * Command-line flags as pflag has them: `--name value`, `--name=value`, `-n value`, `-nvalue`, flags and arguments
  * interleaved until `--`, and pflag's error texts, which scripts and etcd's own tests match.
  */
-import { addAll } from "../../ground/platform/long-lists.ts";
+import { addAll } from "../../base/platform/long-lists.ts";
 import { formatDuration, parseDuration } from "../go/duration.ts";
 
 export type FlagKind = "bool" | "string" | "strings" | "int" | "uint" | "float" | "duration";

@@ -1,10 +1,10 @@
 /** What a write-ahead log holds, as lines: its entries by their kinds, or each record as it stands there. */
 import { recordTypes } from "../../etcd/wal/record.ts";
-import { InternalRaftRequest } from "../../ground/proto/gen/internalpb.ts";
-import { ConfChange, ConfChangeType, Entry, EntryType, HardState } from "../../ground/proto/gen/raftpb.ts";
-import { Metadata, Request } from "../../ground/proto/gen/v2pb.ts";
-import { type Record as WalRecord, Snapshot } from "../../ground/proto/gen/walpb.ts";
-import { type Codec, WireError } from "../../ground/proto/wire.ts";
+import { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
+import { ConfChange, ConfChangeType, Entry, EntryType, HardState } from "../../base/proto/gen/raftpb.ts";
+import { Metadata, Request } from "../../base/proto/gen/v2pb.ts";
+import { type Record as WalRecord, Snapshot } from "../../base/proto/gen/walpb.ts";
+import { type Codec, WireError } from "../../base/proto/wire.ts";
 import { goQuote } from "../go/quote.ts";
 import { messageText } from "./message-text.ts";
 

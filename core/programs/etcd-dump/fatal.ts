@@ -2,7 +2,7 @@
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { SnapError } from "../../etcd/snap/snap-error.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
-import { WireError } from "../../ground/proto/wire.ts";
+import { WireError } from "../../base/proto/wire.ts";
 import { Exit, ExitError } from "../cobra/command.ts";
 import { goFileError } from "../go/file-error.ts";
 import type { ProgramIo } from "../program.ts";

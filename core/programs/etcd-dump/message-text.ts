@@ -1,5 +1,5 @@
 /** Messages as etcd 3.6 prints them: protobuf's text format on one line, as gogo's String() writes it. */
-import type { Codec, FieldInfo } from "../../ground/proto/wire.ts";
+import type { Codec, FieldInfo } from "../../base/proto/wire.ts";
 
 export function messageText<T>(codec: Codec<T>, message: T): string {
   let text = "";

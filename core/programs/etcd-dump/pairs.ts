@@ -1,8 +1,8 @@
 /** The pairs of etcd's buckets as lines: as they are, or read as what they hold. */
 import { isRevision, isTombstone, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
-import { Permission, Role, User, UserAddOptions } from "../../ground/proto/gen/authpb.ts";
-import { Lease } from "../../ground/proto/gen/leasepb.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { Permission, Role, User, UserAddOptions } from "../../base/proto/gen/authpb.ts";
+import { Lease } from "../../base/proto/gen/leasepb.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { goQuote } from "../go/quote.ts";
 import { messageText } from "./message-text.ts";
 

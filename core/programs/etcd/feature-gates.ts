@@ -2,7 +2,7 @@
 import { BETA_GATES } from "../../etcd/server/options.ts";
 import { featureGates, gateFlags } from "./flag-table.ts";
 import { ValueError, parseBool } from "./values.ts";
-import { isSince37 } from "../../ground/platform/etcd-versions.ts";
+import { isSince37 } from "../../base/platform/etcd-versions.ts";
 
 /** @throws ValueError in etcd's words */
 export function parseGates(text: string): ReadonlyMap<string, boolean> {

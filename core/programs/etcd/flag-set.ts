@@ -2,7 +2,7 @@
 import { type FlagSpec, flagTable } from "./flag-table.ts";
 import { parseGates } from "./feature-gates.ts";
 import { ValueError, parseBool, parseDuration, parseInteger, parseUrls } from "./values.ts";
-import { ETCD_MINORS, isEtcdMinor } from "../../ground/platform/etcd-versions.ts";
+import { ETCD_MINORS, isEtcdMinor } from "../../base/platform/etcd-versions.ts";
 
 /** The command line is wrong; Go prints `message`, then the usage, and exits with 2. */
 export class FlagError extends Error {

@@ -1,5 +1,5 @@
 /** What a lab adds to a member beside its host's address book: the channel to the parent process. */
-import type { LabChannel, LabWord, MemberWord } from "../../ground/probe/channel.ts";
+import type { LabChannel, LabWord, MemberWord } from "../../base/probe/channel.ts";
 import { parentChannel } from "../parent-channel.ts";
 
 /** every kind of word there is: the compiler asks for a new one here too */

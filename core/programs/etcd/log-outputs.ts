@@ -1,8 +1,8 @@
 /** Where log lines go (embed/config_logging.go): standard streams, files, files that rotate, systemd's journal. */
-import { goError } from "../../ground/platform/system-words.ts";
+import { goError } from "../../base/platform/system-words.ts";
 import { spawn } from "node:child_process";
 import { RotatingFile } from "./rotating-file.ts";
-import { existsSync, openSync, writeSync } from "../../ground/platform/rights/fs.ts";
+import { existsSync, openSync, writeSync } from "../../base/platform/permissions/fs.ts";
 
 /** An output that cannot be opened; the message is etcd's or Go's. */
 export class LogOutputError extends Error {

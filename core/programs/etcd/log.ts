@@ -1,6 +1,6 @@
 /** Log lines as etcd's zap writes them: one JSON object a line, or the console form (client/pkg/logutil/zap.go). */
 import type { Log, LogFields } from "../../etcd/server/log.ts";
-import { sourceStack } from "../../ground/platform/node/source-stack.ts";
+import { sourceStack } from "../../base/platform/node/source-stack.ts";
 import { callerOf } from "./log-callers.ts";
 import { LogSampler } from "./log-sampler.ts";
 import { type RotationSettings, openOutputs } from "./log-outputs.ts";

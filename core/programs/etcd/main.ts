@@ -1,5 +1,5 @@
 /** The program `etcd`: one member of a cluster. */
-import { describeUnexpected, nameSources } from "../../ground/platform/node/source-stack.ts";
+import { describeUnexpected, nameSources } from "../../base/platform/node/source-stack.ts";
 import { run } from "./run.ts";
 
 nameSources();

@@ -4,19 +4,19 @@
  */
 import { join } from "node:path";
 import { Client, connectAll } from "../../etcd/client/index.ts";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import { type Discover, BootstrapError } from "../../etcd/server/joining.ts";
 import type { MemberOptions } from "../../etcd/server/options.ts";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import type { ZapLog } from "./log.ts";
 import type { Settings } from "./settings.ts";
 import { type SrvResolver, SrvError, clusterFromSrv } from "./srv-discovery.ts";
 import { V2Discovery } from "./v2-discovery.ts";
 import { V3Discovery } from "./v3-discovery.ts";
 import { ValueError, parseInitialCluster } from "./values.ts";
-import { readdirSync } from "../../ground/platform/rights/fs.ts";
-import { withinHost } from "../../ground/platform/rights/within-host.ts";
+import { readdirSync } from "../../base/platform/permissions/fs.ts";
+import { withinHost } from "../../base/platform/permissions/within-host.ts";
 
 /** A log stands there: who the members are is in it. */
 function isInitialized({ dataDir, walDir }: MemberOptions): boolean {

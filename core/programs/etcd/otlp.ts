@@ -3,7 +3,7 @@
  * is sent is written out here: one resource, one scope, spans of a server. Times are fixed64 there, which no other message
  * of this program has, so the bytes are put together by hand.
  */
-import type { Codec, MethodInfo } from "../../ground/proto/wire.ts";
+import type { Codec, MethodInfo } from "../../base/proto/wire.ts";
 import type { Span } from "../../etcd/rpc/tracing.ts";
 
 export interface SpanSource {

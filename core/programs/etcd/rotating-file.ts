@@ -17,8 +17,8 @@ import {
   statSync,
   writeFileSync,
   writeSync,
-} from "../../ground/platform/rights/fs.ts";
-import { withinHost } from "../../ground/platform/rights/within-host.ts";
+} from "../../base/platform/permissions/fs.ts";
+import { withinHost } from "../../base/platform/permissions/within-host.ts";
 
 const MB = 1024 * 1024;
 const DAY_MS = 24 * 3600 * 1000;

@@ -3,7 +3,7 @@
  * start, signals. What starts a member stands in `serve.ts` and is loaded only when one is started.
  */
 import { resolve } from "node:path";
-import { versionIn } from "../../ground/platform/etcd-versions.ts";
+import { versionIn } from "../../base/platform/etcd-versions.ts";
 import { FlagError, HelpRequested, type ParsedFlags, parseFlags } from "./flag-set.ts";
 import { flagTable } from "./flag-table.ts";
 import { addressBookOf } from "../host-address-book.ts";
@@ -18,9 +18,9 @@ import { SelfSignedError } from "./self-signed-files.ts";
 import { ConfigFileExit, ConflictError, type Note, type Source, addEnvironment, readConfigFile } from "./sources.ts";
 import { helpText, USAGE } from "./usage.ts";
 import { parseBool, ValueError } from "./values.ts";
-import { readdirSync } from "../../ground/platform/rights/fs.ts";
-import { Owners } from "../../ground/platform/rights/owners.ts";
-import { goError } from "../../ground/platform/system-words.ts";
+import { readdirSync } from "../../base/platform/permissions/fs.ts";
+import { Owners } from "../../base/platform/permissions/owners.ts";
+import { goError } from "../../base/platform/system-words.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,10 +1,10 @@
 /** The files of --auto-tls: DATA-DIR/fixtures/{client,peer}/{cert,key}.pem, made once and kept (transport.SelfCert). */
 import { resolve } from "node:path";
-import { selfSigned } from "../../ground/tls/self-signed.ts";
-import { TlsError } from "../../ground/tls/tls-info.ts";
+import { selfSigned } from "../../base/tls/self-signed.ts";
+import { TlsError } from "../../base/tls/tls-info.ts";
 import { type ZapLog, timestamp } from "./log.ts";
-import { existsSync, mkdirSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
-import { withinHost } from "../../ground/platform/rights/within-host.ts";
+import { existsSync, mkdirSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
+import { withinHost } from "../../base/platform/permissions/within-host.ts";
 
 /** There is no certificate, and none could be made. */
 export class SelfSignedError extends TlsError {

@@ -5,11 +5,11 @@ import { gatesOf } from "./feature-gates.ts";
 import { experimental, flagTable } from "./flag-table.ts";
 import { type TlsSettings, tlsSettings } from "./tls-settings.ts";
 import type { TracePlan } from "./trace-exporter.ts";
-import { type TlsInfo, noTls } from "../../ground/tls/tls-info.ts";
+import { type TlsInfo, noTls } from "../../base/tls/tls-info.ts";
 import type { V2DiscoveryPlan } from "./v2-discovery.ts";
 import type { V3DiscoveryPlan } from "./v3-discovery.ts";
 import { ValueError, addressOf, parseBool, parseDuration, parseInteger, parseUrls } from "./values.ts";
-import { ETCD_RELEASES, ETCD_VERSION, isEtcdMinor, minorOf } from "../../ground/platform/etcd-versions.ts";
+import { ETCD_RELEASES, ETCD_VERSION, isEtcdMinor, minorOf } from "../../base/platform/etcd-versions.ts";
 
 /** A setting that cannot be, in etcd's words. Exit 1 after `failed to verify flags`. */
 export class SettingsError extends Error {

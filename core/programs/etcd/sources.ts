@@ -7,9 +7,9 @@ import { checkValue } from "./flag-set.ts";
 import { type FlagSpec, flagTable } from "./flag-table.ts";
 import { SettingsError } from "./settings.ts";
 import { ValueError } from "./values.ts";
-import { readFileSync } from "../../ground/platform/rights/fs.ts";
-import { unreadWords } from "../../ground/platform/system-words.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { readFileSync } from "../../base/platform/permissions/fs.ts";
+import { unreadWords } from "../../base/platform/system-words.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** Something to tell once a logger stands. */
 export interface Note {

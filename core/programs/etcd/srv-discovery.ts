@@ -4,7 +4,7 @@
  * is this member; the others get numbers as names.
  */
 import { lookup, resolveSrv } from "node:dns/promises";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
 import { addressOf } from "./values.ts";
 import type { ZapLog } from "./log.ts";
 

@@ -1,7 +1,7 @@
 /** The TLS flags (server/embed/config.go): what --cert-file, --peer-cert-file and their like come down to. */
 import type { SecureVersion } from "node:tls";
-import { cipherSuiteProblem } from "../../ground/tls/cipher-suites.ts";
-import { type TlsInfo, TlsError, describe, isEmpty, noTls } from "../../ground/tls/tls-info.ts";
+import { cipherSuiteProblem } from "../../base/tls/cipher-suites.ts";
+import { type TlsInfo, TlsError, describe, isEmpty, noTls } from "../../base/tls/tls-info.ts";
 import type { ZapLog } from "./log.ts";
 import { makeSelfSigned } from "./self-signed-files.ts";
 import { ValueError, addressOf } from "./values.ts";

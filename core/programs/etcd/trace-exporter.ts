@@ -3,8 +3,8 @@
  * enough; what comes faster than it can be sent is dropped and counted. Numbers are those of OpenTelemetry's Go SDK.
  */
 import { Client, connect } from "../../etcd/client/index.ts";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Span } from "../../etcd/rpc/tracing.ts";
 import type { Log } from "../../etcd/server/log.ts";
 import { exportRequest, exportTraces, type SpanSource } from "./otlp.ts";

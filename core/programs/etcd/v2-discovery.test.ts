@@ -3,8 +3,8 @@ import { createServer, type IncomingMessage, request, type Server, type ServerRe
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { Clock } from "../../ground/platform/clock.ts";
-import { plainAddressBook } from "../../ground/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { plainAddressBook } from "../../base/platform/address-book.ts";
 import type { ZapLog } from "./log.ts";
 import { V2Discovery } from "./v2-discovery.ts";
 

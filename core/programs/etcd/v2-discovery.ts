@@ -4,8 +4,8 @@
  * are as many as the size says. Who came first, by created index, is in.
  */
 import { posix } from "node:path";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import { InitialClusterError, parseInitialCluster } from "../../etcd/membership/initial-cluster.ts";
 import { formatId } from "../../etcd/membership/member.ts";
 import type { ZapLog } from "./log.ts";

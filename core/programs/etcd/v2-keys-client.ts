@@ -6,12 +6,12 @@ import { Agent, type ClientRequest, type IncomingMessage, type RequestOptions, S
 import { connect, type Socket } from "node:net";
 import { posix } from "node:path";
 import type { Duplex } from "node:stream";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
 import { dialErrorText } from "../../etcd/server/remote.ts";
-import { type SecureTarget, TlsAgent } from "../../ground/tls/tls-agent.ts";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
-import { noTls } from "../../ground/tls/tls-info.ts";
-import { tlsErrorText } from "../../ground/tls/tls-words.ts";
+import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
+import { noTls } from "../../base/tls/tls-info.ts";
+import { tlsErrorText } from "../../base/tls/tls-words.ts";
 
 export interface V2Node {
   readonly key: string;

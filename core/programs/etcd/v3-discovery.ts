@@ -4,12 +4,12 @@
  * `/_etcd/registry/TOKEN/members/ID` and waits until enough have. Who came first, by create revision, is in.
  */
 import type { Client, ClientStream } from "../../etcd/client/index.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 import { parseInitialCluster } from "../../etcd/membership/initial-cluster.ts";
 import { formatId } from "../../etcd/membership/member.ts";
-import { type KeyValue } from "../../ground/proto/gen/mvccpb.ts";
-import { AuthService, AuthenticateRequest, WatchCreateRequest, WatchRequest, type WatchResponse } from "../../ground/proto/gen/etcdserverpb.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
+import { type KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { AuthService, AuthenticateRequest, WatchCreateRequest, WatchRequest, type WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import type { ZapLog } from "./log.ts";
 import { printDuration } from "./values.ts";
 

@@ -11,7 +11,7 @@ import {
   type FailedTry,
   type User,
 } from "../../etcd/client/index.ts";
-import { Code, goErrorText, goStatusText, StatusError } from "../../ground/proto/errors.ts";
+import { Code, goErrorText, goStatusText, StatusError } from "../../base/proto/errors.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import { Exit, ExitError } from "../cobra/command.ts";
 import { askPassword } from "../password-prompt.ts";

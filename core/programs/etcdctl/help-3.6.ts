@@ -2,7 +2,7 @@
 import { type Command, commandName, type RunOptions, useLine } from "../cobra/command.ts";
 import { defaultText, type FlagDefinition } from "../cobra/flags.ts";
 import { tabwrite } from "../go/text.ts";
-import { minorOf } from "../../ground/platform/etcd-versions.ts";
+import { minorOf } from "../../base/platform/etcd-versions.ts";
 
 const byName = (a: { readonly name: string }, b: { readonly name: string }): number => (a.name < b.name ? -1 : 1);
 

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { createServer as createTcp } from "node:net";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { plainAddressBook } from "../../ground/platform/address-book.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
+import { plainAddressBook } from "../../base/platform/address-book.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { type ClientService, serveClients } from "../../etcd/rpc/serve-clients.ts";
 import { MemoryServer } from "../../etcd/rpc/testing/memory-server.ts";
 import { etcdctl } from "./index.ts";

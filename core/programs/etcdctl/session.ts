@@ -2,9 +2,9 @@
  * A lease kept alive while a command runs, and the queue of keys that locks and elections stand in (etcd client/v3/concurrency):
  * each waiter has a key PREFIX/LEASE, and whose key was created first holds.
  */
-import { EtcdError, StatusError } from "../../ground/proto/errors.ts";
-import * as pb from "../../ground/proto/gen/etcdserverpb.ts";
-import { prefixEnd } from "../../ground/proto/prefix-end.ts";
+import { EtcdError, StatusError } from "../../base/proto/errors.ts";
+import * as pb from "../../base/proto/gen/etcdserverpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { type CallOptions, type Client, follow, keepLease } from "../../etcd/client/index.ts";
 import { Exit, ExitError } from "../cobra/command.ts";
 import type { Connection, ConnectionFlags } from "./connection.ts";

@@ -1,7 +1,7 @@
 /** A snapshot on its way into a file. Its last 32 bytes are the digest of all before them: checked here, kept in the file. */
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
-import { writeSync, writevSync } from "../../ground/platform/rights/fs.ts";
+import { writeSync, writevSync } from "../../base/platform/permissions/fs.ts";
 
 const TRAILER_BYTES = 32;
 /** Holds a message with etcd's blob of 32 KiB. */

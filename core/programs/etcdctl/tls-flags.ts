@@ -1,6 +1,6 @@
 /** --cert, --key, --cacert and their like as a dialler (client/v3/config.go, newTLSConfig). */
-import { readTlsFile, TlsError, type TlsInfo, noTls } from "../../ground/tls/tls-info.ts";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
+import { readTlsFile, TlsError, type TlsInfo, noTls } from "../../base/tls/tls-info.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
 import { hostTime } from "../host-time.ts";

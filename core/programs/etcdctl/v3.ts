@@ -2,7 +2,7 @@
 import { type Command, Exit, runCommand } from "../cobra/command.ts";
 import type { Program } from "../program.ts";
 import { completionCommand } from "../cobra/completion.ts";
-import { isSince37, minorOf, versionIn } from "../../ground/platform/etcd-versions.ts";
+import { isSince37, minorOf, versionIn } from "../../base/platform/etcd-versions.ts";
 import { authCommand } from "./commands/auth.ts";
 import { checkCommand } from "./commands/check.ts";
 import { electCommand } from "./commands/elect.ts";

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import type { Backend } from "../../etcd/backend/backend.ts";
 import { openBackend } from "../../etcd/backend/open-backend.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { parseSegmentName } from "../../etcd/wal/segment-name.ts";
 import { databaseOf, walOf } from "./paths.ts";
 

@@ -3,9 +3,9 @@ import { RecordError } from "../../etcd/backend/number-record.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { InitialClusterError } from "../../etcd/membership/initial-cluster.ts";
 import { SnapError } from "../../etcd/snap/snap-error.ts";
-import { WireError } from "../../ground/proto/wire.ts";
+import { WireError } from "../../base/proto/wire.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
-import { DiskError } from "../../ground/platform/disk.ts";
+import { DiskError } from "../../base/platform/disk.ts";
 import { Exit, ExitError } from "../cobra/command.ts";
 import { SnapshotError } from "./restore-member.ts";
 

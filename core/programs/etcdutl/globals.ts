@@ -1,6 +1,6 @@
 /** The flags that all of etcdutl's commands have, and how it logs: zap's console form on stderr. */
 import type { FlagDefinition, FlagSet } from "../cobra/flags.ts";
-import { isSince37 } from "../../ground/platform/etcd-versions.ts";
+import { isSince37 } from "../../base/platform/etcd-versions.ts";
 import type { ProgramIo } from "../program.ts";
 
 /** One line as zap's console encoder prints it: time, level, message, fields, separated by tabs. */

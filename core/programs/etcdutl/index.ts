@@ -3,7 +3,7 @@ import { completionCommand } from "../cobra/completion.ts";
 import { type Command, Exit, runCommand } from "../cobra/command.ts";
 import type { Program } from "../program.ts";
 import { cobraUsage } from "../cobra/usage.ts";
-import { minorOf, versionIn } from "../../ground/platform/etcd-versions.ts";
+import { minorOf, versionIn } from "../../base/platform/etcd-versions.ts";
 import { dataCommands } from "./data-dir.ts";
 import { restoreCommand } from "./restore.ts";
 import { statusCommand } from "./status.ts";

@@ -1,6 +1,6 @@
 import { mustBeRevision } from "../../etcd/mvcc/restore-keyspace.ts";
 import { isTombstone, mainOf } from "../../etcd/mvcc/revision.ts";
-import { KeyValue } from "../../ground/proto/gen/mvccpb.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 
 /** One record of bucket `key`. @throws RecordError, WireError */
 export function decodeKeyRecord(key: Buffer, value: Buffer): { readonly main: number; readonly tombstone: boolean; readonly key: string } {

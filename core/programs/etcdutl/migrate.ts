@@ -4,8 +4,8 @@
  */
 import type { Backend } from "../../etcd/backend/backend.ts";
 import { readStorageVersion, saveStorageVersion } from "../../etcd/membership/cluster-records.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { knowsSchemaOf, versionIn } from "../../ground/platform/etcd-versions.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { knowsSchemaOf, versionIn } from "../../base/platform/etcd-versions.ts";
 import { furthestSnapshot, readWal, validSnapshotEntries } from "../../etcd/wal/read-records.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";

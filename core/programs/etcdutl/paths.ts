@@ -1,7 +1,7 @@
 /** Files of a data-dir, and what is said of those that are not there. With slashes, which every system takes: they are shown on hosts too. */
 import { join } from "node:path/posix";
-import { DiskError } from "../../ground/platform/disk.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { DiskError } from "../../base/platform/disk.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
 
 export const databaseOf = (dataDir: string): string => join(dataDir, "member", "snap", "db");
 export const snapOf = (dataDir: string): string => join(dataDir, "member", "snap");

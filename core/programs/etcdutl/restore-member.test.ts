@@ -9,9 +9,9 @@ import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import { bootstrapMembers, parseInitialCluster } from "../../etcd/membership/initial-cluster.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
-import { type Disk, DiskError } from "../../ground/platform/disk.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
+import { type Disk, DiskError } from "../../base/platform/disk.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { restoreMember, type RestorePlan } from "./restore-member.ts";
 
 /** It looks at what it is to write only when reading has had time to run ahead. */

@@ -11,12 +11,12 @@ import { computeClusterId } from "../../etcd/membership/ids.ts";
 import { encodeMember, formatId, type Member } from "../../etcd/membership/member.ts";
 import { encodeV2Snapshot } from "../../etcd/membership/v2-snapshot.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
-import type { Clock } from "../../ground/platform/clock.ts";
-import type { Disk, DiskFile } from "../../ground/platform/disk.ts";
-import * as raftpb from "../../ground/proto/gen/raftpb.ts";
-import { Metadata } from "../../ground/proto/gen/v2pb.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import type { Disk, DiskFile } from "../../base/platform/disk.ts";
+import * as raftpb from "../../base/proto/gen/raftpb.ts";
+import { Metadata } from "../../base/proto/gen/v2pb.ts";
 import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
-import { Snapshot as WalSnapshot } from "../../ground/proto/gen/walpb.ts";
+import { Snapshot as WalSnapshot } from "../../base/proto/gen/walpb.ts";
 import { Wal } from "../../etcd/wal/wal.ts";
 import { readKeys } from "./snapshot-keys.ts";
 

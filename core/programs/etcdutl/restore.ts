@@ -2,10 +2,10 @@
 import { computeMemberId } from "../../etcd/membership/ids.ts";
 import { bootstrapMembers, InitialClusterError, parseInitialCluster, parseUrls } from "../../etcd/membership/initial-cluster.ts";
 import type { Member } from "../../etcd/membership/member.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { nodeDisk } from "../../ground/platform/node/disk.ts";
-import { accessSync, constants, type Stats, statSync } from "../../ground/platform/rights/fs.ts";
-import { unreadWords } from "../../ground/platform/system-words.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { accessSync, constants, type Stats, statSync } from "../../base/platform/permissions/fs.ts";
+import { unreadWords } from "../../base/platform/system-words.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";

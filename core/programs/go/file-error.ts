@@ -1,5 +1,5 @@
 /** What Go's programs say of a file that the system does not let them have. */
-import { goError } from "../../ground/platform/system-words.ts";
+import { goError } from "../../base/platform/system-words.ts";
 
 /** @returns undefined for an error of another kind */
 export function goFileError(error: unknown): string | undefined {

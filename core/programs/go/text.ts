@@ -1,5 +1,5 @@
 /** Small pieces of Go's text formatting that etcd's tools print with: tables, sizes, aligned columns. */
-import { largest } from "../../ground/platform/long-lists.ts";
+import { largest } from "../../base/platform/long-lists.ts";
 
 /** humanize.Bytes: SI, base 1000: `20 kB`, `1.5 MB`. */
 export function humanBytes(bytes: number): string {

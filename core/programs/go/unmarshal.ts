@@ -1,5 +1,5 @@
 /** JSON as Go's `json.Unmarshal` reads it into a struct: names in any case, unknown ones passed over, null as if absent, and Go's words for a wrong type. */
-import { JsonCutter } from "../../ground/proto/exact-json.ts";
+import { JsonCutter } from "../../base/proto/exact-json.ts";
 import { goQuote } from "./quote.ts";
 
 /** A text that Go does not read, with Go's reason. */

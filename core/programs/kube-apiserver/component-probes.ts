@@ -3,9 +3,9 @@ import { get } from "node:https";
 import type { ComponentHealth, Components } from "../../kubernetes/server/component-statuses.ts";
 import { EtcdHealth } from "../../kubernetes/server/health.ts";
 import type { KeyValueStore } from "../../kubernetes/server/key-value-store.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { Settings } from "./settings.ts";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
 
 const TIMEOUT_MS = 20_000;
 const FINE: ComponentHealth = { status: "True", message: "ok" };

@@ -1,8 +1,8 @@
 /** What an API server holds of one etcd cluster: the connection, the store on it, and the compactor of its history. */
 import { Client, connectPatiently, Watches } from "../../etcd/client/index.ts";
-import type { AddressBook } from "../../ground/platform/address-book.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { TlsDialer } from "../../ground/tls/tls-dial.ts";
+import type { AddressBook } from "../../base/platform/address-book.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { Compactor } from "../../kubernetes/server/compactor.ts";
 import { EtcdStore } from "../../kubernetes/server/etcd-store.ts";
 import { EventLeases } from "../../kubernetes/server/event-leases.ts";

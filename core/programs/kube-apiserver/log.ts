@@ -1,5 +1,5 @@
 /** The log in klog's form: `I1124 16:03:03.123456       1 apiserver] text`. */
-import type { Clock } from "../../ground/platform/clock.ts";
+import type { Clock } from "../../base/platform/clock.ts";
 
 export type Log = (text: string, severity?: "I" | "W" | "E" | "F") => void;
 

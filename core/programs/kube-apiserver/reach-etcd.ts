@@ -1,7 +1,7 @@
 /** An API server that has never reached its etcd says whom it dials, and gives up: a wrong --etcd-servers is not to look like a slow start. */
 import type { Client } from "../../etcd/client/index.ts";
-import { StatusError } from "../../ground/proto/errors.ts";
-import { MaintenanceService } from "../../ground/proto/gen/etcdserverpb.ts";
+import { StatusError } from "../../base/proto/errors.ts";
+import { MaintenanceService } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Log } from "./log.ts";
 
 const TRIES = 4;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { Readable } from "node:stream";
 import { expect, it, onTestFinished } from "vitest";
-import { plainAddressBook } from "../../ground/platform/address-book.ts";
+import { plainAddressBook } from "../../base/platform/address-book.ts";
 import { kubeApiserver } from "./run.ts";
 
 const SIGNS = "--service-account-issuer=https://kubernetes --service-account-key-file=gone";

@@ -1,14 +1,14 @@
 /** The program `kube-apiserver`: its command line. What it does stands in serve.ts. */
 import { VERSION } from "../../kubernetes/server/discovery.ts";
 import { EncryptionConfigError } from "../../kubernetes/server/encryption-config.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { TlsError } from "../../ground/tls/tls-info.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { TlsError } from "../../base/tls/tls-info.ts";
 import type { Program } from "../program.ts";
 import { FlagError, parseFlags, usage } from "./flags.ts";
 import { logTo } from "./log.ts";
 import { serve } from "./serve.ts";
 import { settingsOf } from "./settings.ts";
-import { PARTS_APART } from "../../ground/probe/apiserver-channel.ts";
+import { PARTS_APART } from "../../base/probe/apiserver-channel.ts";
 
 export const kubeApiserver: Program = async (io) => {
   if (io.argv.includes("--help") || io.argv.includes("-h")) {

@@ -21,8 +21,8 @@ import { RequestMeters } from "../../kubernetes/server/request-meters.ts";
 import { type Find, ServiceAccountTokens } from "../../kubernetes/server/service-account-tokens.ts";
 import { Trace } from "../../kubernetes/server/trace.ts";
 import { aside } from "../../kubernetes/server/trace-store.ts";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
-import { type ApiserverWord, PARTS_APART } from "../../ground/probe/apiserver-channel.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import { type ApiserverWord, PARTS_APART } from "../../base/probe/apiserver-channel.ts";
 import { parentChannel } from "../parent-channel.ts";
 import type { ProgramIo } from "../program.ts";
 import { auditWriter } from "./audit-writer.ts";
@@ -35,7 +35,7 @@ import { followServingFiles } from "./serving-files.ts";
 import { fingerprints, type Settings } from "./settings.ts";
 import { webhookCaller } from "./admission.ts";
 import { reachEtcd } from "./reach-etcd.ts";
-import { processTime } from "../../ground/platform/node/process-time.ts";
+import { processTime } from "../../base/platform/node/process-time.ts";
 
 /** How long the last words to etcd, and requests that are being answered, may hold up the end. */
 const FAREWELL_MS = 3000;

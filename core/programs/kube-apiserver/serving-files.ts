@@ -3,8 +3,8 @@
  * pkg/server/dynamiccertificates): who renews it need not restart the server.
  */
 import { statSync } from "node:fs";
-import type { Clock, Timer } from "../../ground/platform/clock.ts";
-import { TlsError, readPair } from "../../ground/tls/tls-info.ts";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { TlsError, readPair } from "../../base/tls/tls-info.ts";
 import type { Log } from "./log.ts";
 
 const LOOK_MS = 15_000;

@@ -11,13 +11,13 @@ import type { FrontProxy } from "../../kubernetes/server/authentication.ts";
 import { parseTokens, type User } from "../../kubernetes/server/identity.ts";
 import type { KubeletCredentials } from "../../kubernetes/server/kubelet-door.ts";
 import type { ServiceAccountKeys } from "../../kubernetes/server/service-account-tokens.ts";
-import { Authority, newPrivateKey, validity } from "../../ground/tls/authority.ts";
-import { noTls, readPair, readTlsFile, type TlsInfo } from "../../ground/tls/tls-info.ts";
+import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { noTls, readPair, readTlsFile, type TlsInfo } from "../../base/tls/tls-info.ts";
 import { parseDuration } from "../go/duration.ts";
 import { type EtcdOverrides, parseOverrides } from "./etcd-overrides.ts";
 import { FlagError, type FlagName, type FlagValues, isTrue } from "./flags.ts";
 import { pluginsOf } from "./admission.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export interface Settings {
   readonly etcd: {

@@ -1,6 +1,6 @@
 /** The server's own logic together with the real table of kinds, which its other tests go without. */
 import { beforeEach, expect, it } from "vitest";
-import { nodeClock } from "../../ground/platform/node/clock.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
 import { Cluster } from "../../kubernetes/controllers/cluster.ts";
 import { InnerDoor } from "../../kubernetes/controllers/inner-door.ts";
 import type { Api } from "../../kubernetes/server/api.ts";

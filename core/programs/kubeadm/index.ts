@@ -2,7 +2,7 @@
  * kubeadm, as a program of a lab's hosts. It does what Kubernetes' own does, by the same means: it writes files, calls systemctl, and
  * asks the API server and etcd. `files` is what it writes on a host, `cluster` what it writes into a cluster, `commands` what is typed.
  */
-import { kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
+import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import { type Command, commandName, findCommand, firstWord } from "../cobra/command.ts";
 import { FlagError, FlagSet } from "../cobra/flags.ts";
 import { cobraUsage } from "../cobra/usage.ts";

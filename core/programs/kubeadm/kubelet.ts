@@ -1,7 +1,7 @@
 /** Starting a node's kubelet, and waiting for it and for what it starts. */
 import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
-import { dialWords } from "../../ground/tls/dial-words.ts";
+import { dialWords } from "../../base/tls/dial-words.ts";
 import { formatDuration } from "../go/duration.ts";
 import { durationMs, type NodeConfiguration, type Plan } from "./configuration.ts";
 import { KUBELET_CONFIG, KUBELET_FLAGS, kubeletFlags } from "./files/kubelet.ts";

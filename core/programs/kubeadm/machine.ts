@@ -1,13 +1,13 @@
 /** The host as kubeadm has it: its files, its commands, its name and address, and time to wait. */
-import { goWords } from "../../ground/platform/system-words.ts";
+import { goWords } from "../../base/platform/system-words.ts";
 import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { ETCD_RELEASES, VERSION_VARIABLE } from "../../ground/platform/etcd-versions.ts";
-import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../ground/platform/kubernetes-versions.ts";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "../../ground/platform/rights/fs.ts";
+import { ETCD_RELEASES, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
+import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../program.ts";
 import { hostTime } from "../host-time.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** Ends kubeadm, in its own words. */
 export class KubeadmError extends Error {

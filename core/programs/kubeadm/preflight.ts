@@ -1,7 +1,7 @@
 /** What is looked at before anything is changed. Each check has the name by which --ignore-preflight-errors knows it. */
 import { once } from "node:events";
 import { connect } from "node:net";
-import { currentUser } from "../../ground/platform/rights/user.ts";
+import { currentUser } from "../../base/platform/permissions/user.ts";
 import { reach } from "./cluster/etcd.ts";
 import { CRI_SOCKET, type NodeConfiguration, type Plan } from "./configuration.ts";
 import { COMPONENTS, manifestPath } from "./files/manifests.ts";

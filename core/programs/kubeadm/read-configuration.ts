@@ -1,8 +1,8 @@
 /** A Plan from --config and the flags over it; v1beta3 is read too, as most guides still have it. */
 import { isIP } from "node:net";
 import { parseAllDocuments } from "yaml";
-import { yamlValue } from "../../ground/platform/yaml-value.ts";
-import { kubernetesMinor } from "../../ground/platform/kubernetes-versions.ts";
+import { yamlValue } from "../../base/platform/yaml-value.ts";
+import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, textAt } from "../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import {

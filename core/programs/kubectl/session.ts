@@ -1,6 +1,6 @@
 /** One call of kubectl: its flags, its streams, and, from when they are needed, its configuration, connection and the server's resources. */
-import { readFileSync } from "../../ground/platform/rights/fs.ts";
-import { unreadWords } from "../../ground/platform/system-words.ts";
+import { readFileSync } from "../../base/platform/permissions/fs.ts";
+import { unreadWords } from "../../base/platform/system-words.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
 import { ApiClient, CLIENT_VERSION } from "./connection/api-client.ts";
@@ -9,7 +9,7 @@ import { klogLine } from "./connection/klog.ts";
 import { type Kubeconfig, readKubeconfig } from "./connection/kubeconfig.ts";
 import { type Target, targetOf } from "./connection/target.ts";
 import { KubectlError, usageError } from "./failures.ts";
-import { decodeYaml } from "../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export class Session {
   private made: { readonly config: Kubeconfig; readonly target: Target; readonly client: ApiClient; readonly discovery: Discovery } | undefined;

@@ -1,7 +1,7 @@
 <!-- A new lab: a template, and what is to be otherwise. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { LAB_TEMPLATES, type LabShape, type LabTemplate, nameProblem, settledShape, shapeProblem, usualEtcd } from "../../../core/lab/contract/labs.ts";
+  import { LAB_TEMPLATES, type LabShape, type LabTemplate, nameProblem, settledShape, shapeProblem, usualEtcd } from "../../../core/contract/labs.ts";
   import Segments from "../../parts/Segments.svelte";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

@@ -1,6 +1,6 @@
 <!-- Deletes a lab for good, when its name was typed. -->
 <script lang="ts">
-  import type { LabSummary } from "../../../core/lab/contract/labs.ts";
+  import type { LabSummary } from "../../../core/contract/labs.ts";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";

@@ -1,7 +1,7 @@
 <!-- A lab from a file that was saved here or sent by somebody. -->
 <script lang="ts">
   import { onDestroy } from "svelte";
-  import { type ImportProgress, nameProblem } from "../../../core/lab/contract/labs.ts";
+  import { type ImportProgress, nameProblem } from "../../../core/contract/labs.ts";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";

@@ -1,7 +1,7 @@
 <!-- A name for a lab: a new one for itself, or that of its copy. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { type LabSummary, nameProblem } from "../../../core/lab/contract/labs.ts";
+  import { type LabSummary, nameProblem } from "../../../core/contract/labs.ts";
   import { lab, labs } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";

@@ -1,6 +1,6 @@
 <!-- This window shows another lab: what becomes of the one that it leaves is asked, and said. -->
 <script lang="ts">
-  import type { LabSummary, LeftLab } from "../../../core/lab/contract/labs.ts";
+  import type { LabSummary, LeftLab } from "../../../core/contract/labs.ts";
   import Segments from "../../parts/Segments.svelte";
   import { labs } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

@@ -1,6 +1,6 @@
 <!-- A lab as one file. -->
 <script lang="ts">
-  import type { LabSummary } from "../../../core/lab/contract/labs.ts";
+  import type { LabSummary } from "../../../core/contract/labs.ts";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LabForm from "./LabForm.svelte";

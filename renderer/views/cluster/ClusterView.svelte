@@ -7,7 +7,7 @@
   import Icon from "../../parts/Icon.svelte";
   import { lab, preferences } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import MailRoom from "../mail-room/MailRoom.svelte";
+  import MailRoom from "../step-mode/MailRoom.svelte";
   import MemberRows from "./MemberRows.svelte";
   import Pace from "./Pace.svelte";
   import Ring from "./Ring.svelte";

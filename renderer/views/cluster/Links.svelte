@@ -3,7 +3,7 @@
   written on the direction it is wrong in. A press opens that pair's menu; the keyboard has the same in the inspector.
 -->
 <script lang="ts">
-  import type { ActiveFault } from "../../../core/lab/contract/state.ts";
+  import type { ActiveFault } from "../../../core/contract/state.ts";
   import { pairMenu } from "../../actions.ts";
   import { shapeOf } from "../../derive/member-look.ts";
   import { marksOf } from "../../derive/fault-marks.ts";

@@ -1,6 +1,6 @@
 <!-- The few numbers that matter, beside the member they belong to, and the three things done most. -->
 <script lang="ts">
-  import type { MemberView } from "../../../core/lab/contract/state.ts";
+  import type { MemberView } from "../../../core/contract/state.ts";
   import { memberActions, memberMenu } from "../../actions.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
   import { isBare, isLive, roleOf, wordFor } from "../../derive/member-look.ts";

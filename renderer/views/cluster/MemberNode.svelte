@@ -1,6 +1,6 @@
 <!-- A member by its shape: what it is can be read without colour; the term is printed where its colour is. -->
 <script lang="ts">
-  import type { MemberView } from "../../../core/lab/contract/state.ts";
+  import type { MemberView } from "../../../core/contract/state.ts";
   import { memberActions, memberMenu } from "../../actions.ts";
   import { span } from "../../derive/format.ts";
   import { shapeOf, termClass, wordFor } from "../../derive/member-look.ts";

@@ -2,7 +2,7 @@
  * Members that somebody dragged away from the ring. Where one is dropped says with whom it can still talk: alone, beside others who were
  * moved away, or at home with the rest. Only the place is kept here; the cuts are the lab's, and without them nobody stands apart.
  */
-import type { ActiveFault } from "../../../core/lab/contract/state.ts";
+import type { ActiveFault } from "../../../core/contract/state.ts";
 import { HOME, sideAt, sidesOf } from "../../derive/partition.ts";
 import type { Place, Point } from "./geometry.ts";
 

@@ -3,7 +3,7 @@
  * what does not fit is counted and said. Under the pointer a mark stands still; pressed, it says what it carries. Where motion is
  * unwanted, it stands at both ends for as long as the flight would last.
  */
-import type { MessageMark } from "../../../core/lab/contract/state.ts";
+import type { MessageMark } from "../../../core/contract/state.ts";
 import { termClass } from "../../derive/member-look.ts";
 import { text } from "../../text/index.ts";
 import { along, besideWay, rims } from "./geometry.ts";

@@ -1,6 +1,6 @@
 <!-- All drills, and what the chosen one is about. -->
 <script lang="ts">
-  import type { DrillSummary } from "../../../core/lab/contract/drills.ts";
+  import type { DrillSummary } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";

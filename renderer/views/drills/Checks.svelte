@@ -1,6 +1,6 @@
 <!-- The checks of a drill as they were looked at last. -->
 <script lang="ts">
-  import type { DrillCheck } from "../../../core/lab/contract/drills.ts";
+  import type { DrillCheck } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import { drillsText } from "../../text/drills.ts";

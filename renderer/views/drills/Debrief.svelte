@@ -1,6 +1,6 @@
 <!-- What is left of a drill: the result, the two numbers of a recovery in plain words, what happened, what it was about. -->
 <script lang="ts">
-  import type { DrillReport, DrillView } from "../../../core/lab/contract/drills.ts";
+  import type { DrillReport, DrillView } from "../../../core/contract/drills.ts";
   import { count, milliseconds, span } from "../../derive/format.ts";
   import { drills, lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

@@ -1,6 +1,6 @@
 <!-- An exam between its tasks: the one clock, what is left to do, and at the end the marks. -->
 <script lang="ts">
-  import type { ExamView } from "../../../core/lab/contract/drills.ts";
+  import type { ExamView } from "../../../core/contract/drills.ts";
   import { act } from "../../act.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";

@@ -1,6 +1,6 @@
 <!-- What an exam is to be made of. -->
 <script lang="ts">
-  import { DRILL_TOPICS, type ExamWish } from "../../../core/lab/contract/drills.ts";
+  import { DRILL_TOPICS, type ExamWish } from "../../../core/contract/drills.ts";
   import { act } from "../../act.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import Segments from "../../parts/Segments.svelte";

@@ -1,6 +1,6 @@
 <!-- While a drill is being made ready, and where it could not be. -->
 <script lang="ts">
-  import type { DrillView } from "../../../core/lab/contract/drills.ts";
+  import type { DrillView } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import { drills, lab, screen } from "../../state/app.ts";

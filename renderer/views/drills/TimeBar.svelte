@@ -1,6 +1,6 @@
 <!-- The time at a drill as one line: when nothing could be written, what was done, when checks went green. The list below has the words. -->
 <script lang="ts">
-  import type { DrillLine, DrillReport } from "../../../core/lab/contract/drills.ts";
+  import type { DrillLine, DrillReport } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";
   import { drillsText } from "../../text/drills.ts";
 

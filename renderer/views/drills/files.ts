@@ -1,5 +1,5 @@
 /** Debriefs and overviews as files, for the browser to keep. */
-import type { DrillFile, OverviewFormat, ReportFormat } from "../../../core/lab/contract/drills.ts";
+import type { DrillFile, OverviewFormat, ReportFormat } from "../../../core/contract/drills.ts";
 import { download } from "../../rewind/save.ts";
 import { lab, screen } from "../../state/app.ts";
 import { text } from "../../text/index.ts";

@@ -1,6 +1,6 @@
 <!-- The certificates of one host, under the authority that has signed each: who shows it to whom, and when it ends. -->
 <script lang="ts">
-  import type { HeldCertificate } from "../../../core/lab/contract/kubernetes.ts";
+  import type { HeldCertificate } from "../../../core/contract/kubernetes.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { lab, screen } from "../../state/app.ts";

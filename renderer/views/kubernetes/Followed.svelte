@@ -1,8 +1,8 @@
 <!-- The command that is followed: its way as one picture, then what came of it, then each of its own requests. -->
 <script lang="ts">
-  import { agentName } from "../../../core/lab/contract/kube-commands.ts";
-  import type { FollowedRequest } from "../../../core/lab/contract/kubernetes.ts";
-  import { requestName } from "../../../core/lab/contract/kubernetes.ts";
+  import { agentName } from "../../../core/contract/kube-commands.ts";
+  import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
+  import { requestName } from "../../../core/contract/kubernetes.ts";
   import { base64OfText } from "../../derive/bytes.ts";
   import { clockMs, count } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";

@@ -1,6 +1,6 @@
 <!-- A command's way in six stops, each lit when something was seen there. -->
 <script lang="ts">
-  import type { FollowedRequest } from "../../../core/lab/contract/kubernetes.ts";
+  import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { journey } from "./journey.ts";
 

@@ -1,6 +1,6 @@
 <!-- The steps of one request, each an arrow from lane to lane with its time and words. -->
 <script lang="ts">
-  import type { FollowedRequest } from "../../../core/lab/contract/kubernetes.ts";
+  import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
   import { preferences, screen } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { LANES, laneSteps, type LaneStep } from "./lane-steps.ts";

@@ -1,15 +1,15 @@
 <!-- One object beside the bytes of its key, and the number that is both its resourceVersion and the key's mod_revision. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { ObjectDetail, KubeRequest } from "../../../core/lab/contract/kubernetes.ts";
-  import { isDoneWrite } from "../../../core/lab/contract/kube-commands.ts";
+  import type { ObjectDetail, KubeRequest } from "../../../core/contract/kubernetes.ts";
+  import { isDoneWrite } from "../../../core/contract/kube-commands.ts";
   import { bytesOf, hexDump, printableKey } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { keys, lab, preferences, screen } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
-  import { agentName } from "../../../core/lab/contract/kube-commands.ts";
+  import { agentName } from "../../../core/contract/kube-commands.ts";
   import { kubernetes } from "./store.svelte.ts";
 
   const props: { name: string } = $props();

@@ -5,7 +5,7 @@
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { judge, type Judged, storeRevision } from "./judge.ts";
   import { kubernetes } from "./store.svelte.ts";
-  import type { ApiserverView } from "../../../core/lab/contract/kubernetes.ts";
+  import type { ApiserverView } from "../../../core/contract/kubernetes.ts";
 
   const revision = $derived(storeRevision(lab.members));
   const judged = $derived(kubernetes.servers.map((server) => ({ server, ...judge(server, revision) })));

@@ -1,7 +1,7 @@
 <!-- API servers against the store: what reads showed last, caches by resource and host, and who watches. -->
 <script lang="ts">
-  import { agentName } from "../../../core/lab/contract/kube-commands.ts";
-  import type { KubeRequest } from "../../../core/lab/contract/kubernetes.ts";
+  import { agentName } from "../../../core/contract/kube-commands.ts";
+  import type { KubeRequest } from "../../../core/contract/kubernetes.ts";
   import { clock, count } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import { lab } from "../../state/app.ts";

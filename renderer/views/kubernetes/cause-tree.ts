@@ -1,5 +1,5 @@
 /** What came of a command, each write below the one that brought it about. Pure. */
-import type { FollowedRequest } from "../../../core/lab/contract/kubernetes.ts";
+import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
 
 export interface Branch {
   readonly one: FollowedRequest;

@@ -2,8 +2,8 @@
  * A command's way through the control plane in six stops: who asked, the API server, etcd, the watch caches, the controllers, and
  * etcd again. Pure over what was told; a stop that nothing has reached yet waits.
  */
-import { mainOf } from "../../../core/lab/contract/kube-commands.ts";
-import type { FollowedRequest } from "../../../core/lab/contract/kubernetes.ts";
+import { mainOf } from "../../../core/contract/kube-commands.ts";
+import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
 import { kubernetesText } from "../../text/kubernetes.ts";
 
 const t = kubernetesText.stops;

@@ -1,7 +1,7 @@
 /** What can be said of an API server from what it told and what members told. Pure. */
-import { isWrite } from "../../../core/lab/contract/kube-commands.ts";
-import type { ApiserverView, KubeRequest } from "../../../core/lab/contract/kubernetes.ts";
-import type { MemberView } from "../../../core/lab/contract/state.ts";
+import { isWrite } from "../../../core/contract/kube-commands.ts";
+import type { ApiserverView, KubeRequest } from "../../../core/contract/kubernetes.ts";
+import type { MemberView } from "../../../core/contract/state.ts";
 import { isLive } from "../../derive/member-look.ts";
 
 export type Standing = "ended" | "silent" | "serves" | "ahead" | "haunted" | "away" | "refused";

@@ -1,6 +1,6 @@
 /** One request as steps between lanes, in order of time. Pure. */
-import { agentName } from "../../../core/lab/contract/kube-commands.ts";
-import type { FollowedRequest } from "../../../core/lab/contract/kubernetes.ts";
+import { agentName } from "../../../core/contract/kube-commands.ts";
+import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
 import { kubernetesText as t } from "../../text/kubernetes.ts";
 
 export const LANES = ["client", "server", "etcd", "caches", "told"] as const;

@@ -1,7 +1,7 @@
 /** What the Kubernetes view knows: resources, the objects of one, API servers, requests as commands, and the command that is followed. */
-import { commandsOf, isByHand, isHeartbeat, isHousekeeping, keptRequests } from "../../../core/lab/contract/kube-commands.ts";
-import type { ApiserverView, FollowedRequest, KubeRequest, ObjectSummary, ResourceCount } from "../../../core/lab/contract/kubernetes.ts";
-import { requestName } from "../../../core/lab/contract/kubernetes.ts";
+import { commandsOf, isByHand, isHeartbeat, isHousekeeping, keptRequests } from "../../../core/contract/kube-commands.ts";
+import type { ApiserverView, FollowedRequest, KubeRequest, ObjectSummary, ResourceCount } from "../../../core/contract/kubernetes.ts";
+import { requestName } from "../../../core/contract/kubernetes.ts";
 import { lab } from "../../state/app.ts";
 import { Rereading } from "../../state/rereading.ts";
 

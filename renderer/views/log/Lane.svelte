@@ -1,6 +1,6 @@
 <!-- One member's log. Solid: committed. Dashed: not yet. Hatched: overwritten. Line: commit. Bar: applied. -->
 <script lang="ts">
-  import type { LogView, MemberView, PeerProgress } from "../../../core/lab/contract/state.ts";
+  import type { LogView, MemberView, PeerProgress } from "../../../core/contract/state.ts";
   import { roleOf, termClass, wordFor } from "../../derive/member-look.ts";
   import type { Selection } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";

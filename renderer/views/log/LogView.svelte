@@ -9,7 +9,7 @@
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import { lab, preferences, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import MailRoom from "../mail-room/MailRoom.svelte";
+  import MailRoom from "../step-mode/MailRoom.svelte";
   import EntryList from "./EntryList.svelte";
   import Lane from "./Lane.svelte";
   import LogLegend from "./LogLegend.svelte";

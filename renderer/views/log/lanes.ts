@@ -1,5 +1,5 @@
 /** The log view's numbers: which columns there are, what each cell is, what became of one entry. Pure. */
-import type { LabState, LogEntryView, LogView, MemberView } from "../../../core/lab/contract/state.ts";
+import type { LabState, LogEntryView, LogView, MemberView } from "../../../core/contract/state.ts";
 
 export type CellState = "committed" | "durable" | "pending" | "overwritten";
 

@@ -4,7 +4,7 @@
  * Called while a component is made.
  */
 import { untrack } from "svelte";
-import type { LabState } from "../../../core/lab/contract/state.ts";
+import type { LabState } from "../../../core/contract/state.ts";
 import { lab } from "../../state/app.ts";
 
 const PACE_MS = 300;

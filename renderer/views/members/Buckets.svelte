@@ -1,7 +1,7 @@
 <!-- Buckets with their sizes; the chosen one's pairs below, a stretch at a time. -->
 <script lang="ts">
-  import type { Damage } from "../../../core/lab/contract/damage.ts";
-  import type { BucketView, PairRow } from "../../../core/lab/contract/data-dir.ts";
+  import type { Damage } from "../../../core/contract/damage.ts";
+  import type { BucketView, PairRow } from "../../../core/contract/data-dir.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
   import { lab } from "../../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- What the member was told, word by word, and what it says it took. -->
 <script lang="ts">
-  import type { MemberConfiguration } from "../../../core/lab/contract/member-page.ts";
+  import type { MemberConfiguration } from "../../../core/contract/member-page.ts";
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Reading from "../../parts/Reading.svelte";

@@ -1,7 +1,7 @@
 <!-- A database: its two meta pages, its buckets and their pairs, its pages and what each holds. -->
 <script lang="ts">
-  import type { Damage } from "../../../core/lab/contract/damage.ts";
-  import type { DatabaseView } from "../../../core/lab/contract/data-dir.ts";
+  import type { Damage } from "../../../core/contract/damage.ts";
+  import type { DatabaseView } from "../../../core/contract/data-dir.ts";
   import { count, size } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";

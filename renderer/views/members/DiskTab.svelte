@@ -1,6 +1,6 @@
 <!-- The data-dir as it is: its files on the left, what the chosen one holds on the right. -->
 <script lang="ts">
-  import type { DataFile } from "../../../core/lab/contract/data-dir.ts";
+  import type { DataFile } from "../../../core/contract/data-dir.ts";
   import { size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Reading from "../../parts/Reading.svelte";

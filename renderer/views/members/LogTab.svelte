@@ -1,7 +1,7 @@
 <!-- The member's own log, newest first, live; by level and by words. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { LOG_LINES_MAX, type LogLevel, type LogLineView } from "../../../core/lab/contract/member-page.ts";
+  import { LOG_LINES_MAX, type LogLevel, type LogLineView } from "../../../core/contract/member-page.ts";
   import { clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Reading from "../../parts/Reading.svelte";

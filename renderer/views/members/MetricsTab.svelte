@@ -1,7 +1,7 @@
 <!-- What the member measured of itself in the last minutes, a small chart each. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { MeterSample } from "../../../core/lab/contract/member-page.ts";
+  import type { MeterSample } from "../../../core/contract/member-page.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Reading from "../../parts/Reading.svelte";

@@ -1,8 +1,8 @@
 <!-- Every page of the database in its order; the chosen one opened below. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { Damage } from "../../../core/lab/contract/damage.ts";
-  import type { PageRow, PageView } from "../../../core/lab/contract/data-dir.ts";
+  import type { Damage } from "../../../core/contract/damage.ts";
+  import type { PageRow, PageView } from "../../../core/contract/data-dir.ts";
   import { bytesOf, hexDump } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";

@@ -1,6 +1,6 @@
 <!-- Pairs as they stand in a leaf, or children of a branch, with what they mean. -->
 <script lang="ts">
-  import type { PairRow } from "../../../core/lab/contract/data-dir.ts";
+  import type { PairRow } from "../../../core/contract/data-dir.ts";
   import { count } from "../../derive/format.ts";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { text } from "../../text/index.ts";

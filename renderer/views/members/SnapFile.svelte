@@ -1,7 +1,7 @@
 <!-- A raft snapshot: where in the log it stands, who the members were, and the members as JSON. -->
 <script lang="ts">
-  import type { Damage } from "../../../core/lab/contract/damage.ts";
-  import type { SnapFileView } from "../../../core/lab/contract/data-dir.ts";
+  import type { Damage } from "../../../core/contract/damage.ts";
+  import type { SnapFileView } from "../../../core/contract/data-dir.ts";
   import { prettyJson } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";

@@ -1,8 +1,8 @@
 <!-- A segment of the log, record by record, as it is in the file. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { Damage } from "../../../core/lab/contract/damage.ts";
-  import type { WalRow } from "../../../core/lab/contract/data-dir.ts";
+  import type { Damage } from "../../../core/contract/damage.ts";
+  import type { WalRow } from "../../../core/contract/data-dir.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";

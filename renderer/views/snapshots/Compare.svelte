@@ -1,7 +1,7 @@
 <!-- Two sides, and every key that is not the same in both. The lab compares; here are only the rows in sight. -->
 <script lang="ts">
-  import type { DifferenceKind, SnapshotSide } from "../../../core/lab/contract/snapshots.ts";
-  import { DIFF_ROWS_MAX } from "../../../core/lab/contract/snapshots.ts";
+  import type { DifferenceKind, SnapshotSide } from "../../../core/contract/snapshots.ts";
+  import { DIFF_ROWS_MAX } from "../../../core/contract/snapshots.ts";
   import { printableKey } from "../../derive/bytes.ts";
   import { clock, count } from "../../derive/format.ts";
   import PagedRows from "../../parts/PagedRows.svelte";

@@ -1,6 +1,6 @@
 <!-- A row a file: where it is, what it holds, whether it is sound. -->
 <script lang="ts">
-  import type { SnapshotView } from "../../../core/lab/contract/snapshots.ts";
+  import type { SnapshotView } from "../../../core/contract/snapshots.ts";
   import { count, size, span } from "../../derive/format.ts";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { screen, snapshots } from "../../state/app.ts";

@@ -1,7 +1,7 @@
 <!-- Everything that happened, newest first: a lane a member on the left, the words on the right. -->
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
-  import type { TimelineEvent } from "../../../core/lab/contract/state.ts";
+  import type { TimelineEvent } from "../../../core/contract/state.ts";
   import { clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";

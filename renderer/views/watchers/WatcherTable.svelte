@@ -1,6 +1,6 @@
 <!-- A row a watcher; those that are behind come first. -->
 <script lang="ts">
-  import type { WatcherFact } from "../../../core/lab/contract/watching.ts";
+  import type { WatcherFact } from "../../../core/contract/watching.ts";
   import { count } from "../../derive/format.ts";
   import { rangeWords } from "../../derive/key-range.ts";
   import { isLive } from "../../derive/member-look.ts";

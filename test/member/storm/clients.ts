@@ -3,10 +3,10 @@
  * were told. After some hundred operations they go on to new keys: an outcome that nobody knows does not weigh on the check for ever.
  */
 import { Client, ConnectionError, connect } from "../../../core/etcd/client/index.ts";
-import type { Random } from "../../../core/ground/platform/random.ts";
-import { StatusError } from "../../../core/ground/proto/errors.ts";
-import { Compare, Compare_CompareResult, Compare_CompareTarget, PutRequest, RangeRequest, RequestOp } from "../../../core/ground/proto/gen/etcdserverpb.ts";
-import type { KeyValue } from "../../../core/ground/proto/gen/mvccpb.ts";
+import type { Random } from "../../../core/base/platform/random.ts";
+import { StatusError } from "../../../core/base/proto/errors.ts";
+import { Compare, Compare_CompareResult, Compare_CompareTarget, PutRequest, RangeRequest, RequestOp } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import type { KeyValue } from "../../../core/base/proto/gen/mvccpb.ts";
 import { History, type Operation } from "../../linearizability/history.ts";
 import type { KeyInput, KeyOutput, Value } from "../../linearizability/key-model.ts";
 

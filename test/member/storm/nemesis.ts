@@ -1,6 +1,6 @@
 /** What strikes a cluster of processes, one thing after the other, as a seed decides: kills, pauses, cut and bad links, slow disks. */
-import { noDiskFault, noLinkFault, noMemberFaults, type LinkFault, type MemberFaults } from "../../../core/ground/probe/faults.ts";
-import type { Random } from "../../../core/ground/platform/random.ts";
+import { noDiskFault, noLinkFault, noMemberFaults, type LinkFault, type MemberFaults } from "../../../core/base/probe/faults.ts";
+import type { Random } from "../../../core/base/platform/random.ts";
 import type { ClusterProcesses } from "../../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../../peers/harness/member-process.ts";
 

@@ -3,9 +3,9 @@
  * or the last progress that they were told, whichever is further.
  */
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import { StatusError } from "../../../core/ground/proto/errors.ts";
-import { WatchCreateRequest, WatchProgressRequest, WatchRequest } from "../../../core/ground/proto/gen/etcdserverpb.ts";
-import { Event_EventType } from "../../../core/ground/proto/gen/mvccpb.ts";
+import { StatusError } from "../../../core/base/proto/errors.ts";
+import { WatchCreateRequest, WatchProgressRequest, WatchRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import { Event_EventType } from "../../../core/base/proto/gen/mvccpb.ts";
 import { PREFIX } from "./clients.ts";
 
 const PROGRESS_MS = 100;

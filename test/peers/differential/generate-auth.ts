@@ -1,6 +1,6 @@
 /** Requests of etcdserverpb.Auth: users, roles and permissions come and go, authentication is switched on and off. */
-import { AuthService as Auth } from "../../../core/ground/proto/gen/etcdserverpb.ts";
-import type { MethodInfo } from "../../../core/ground/proto/wire.ts";
+import { AuthService as Auth } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import type { MethodInfo } from "../../../core/base/proto/wire.ts";
 import { aKey, anEnd, type Dice, type Known, type Step } from "./step.ts";
 import type { Values } from "./values.ts";
 

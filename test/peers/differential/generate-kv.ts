@@ -1,5 +1,5 @@
 /** Requests of etcdserverpb.KV: valid for the most part, with every field used, and some that must be refused. */
-import { KVService as KV } from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import { KVService as KV } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { aKey, aNamedLease, anEnd, aRevision, aValue, type Dice, type Known, type Step } from "./step.ts";
 import type { Values } from "./values.ts";
 

@@ -4,8 +4,8 @@ import {
   LeaseService as Lease,
   MaintenanceService as Maintenance,
   type MemberAddRequest,
-} from "../../../core/ground/proto/gen/etcdserverpb.ts";
-import type { MethodInfo } from "../../../core/ground/proto/wire.ts";
+} from "../../../core/base/proto/gen/etcdserverpb.ts";
+import type { MethodInfo } from "../../../core/base/proto/wire.ts";
 import { aKey, aLease, aNamedLease, anEnd, aRevision, type Dice, type Known, madeMember, type Step } from "./step.ts";
 import type { Value, Values } from "./values.ts";
 

@@ -3,7 +3,7 @@
  * far, each with chance of its own, so that a run with steps left out is a run too: that is how a failing one is shrunk.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import { KVService, LeaseService, MaintenanceService, WatchService } from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import { KVService, LeaseService, MaintenanceService, WatchService } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { comparable, comparableBody, type Comparable } from "./comparable.ts";
 import { aToken, authStep } from "./generate-auth.ts";
 import { clusterStep, leaseStep, maintenanceStep, watchStep } from "./generate-others.ts";

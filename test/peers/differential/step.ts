@@ -1,6 +1,6 @@
 /** One thing done to both members, and what the generators know when they make one. */
-import { type Random, seededRandom } from "../../../core/ground/platform/random.ts";
-import type { MethodInfo } from "../../../core/ground/proto/wire.ts";
+import { type Random, seededRandom } from "../../../core/base/platform/random.ts";
+import type { MethodInfo } from "../../../core/base/proto/wire.ts";
 import type { Value, Values } from "./values.ts";
 
 type AnyMethod = MethodInfo<never, never> | MethodInfo;

@@ -3,7 +3,7 @@
  * bytes in place of text), and answers are read with nothing left out: fields that no schema knows, and zeros that were written.
  * A message is a record by proto name.
  */
-import type { Codec, FieldInfo } from "../../../core/ground/proto/wire.ts";
+import type { Codec, FieldInfo } from "../../../core/base/proto/wire.ts";
 
 export type Value = bigint | number | boolean | string | Buffer | Values | readonly Value[];
 export interface Values {

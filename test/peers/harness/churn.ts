@@ -3,15 +3,8 @@
  * revocations, compactions. What fails is left; what members hold afterwards is compared elsewhere.
  */
 import { Client, connectAll } from "../../../core/etcd/client/index.ts";
-import {
-  Compare,
-  Compare_CompareResult,
-  Compare_CompareTarget,
-  DeleteRangeRequest,
-  PutRequest,
-  RequestOp,
-} from "../../../core/ground/proto/gen/etcdserverpb.ts";
-import { StatusError } from "../../../core/ground/proto/errors.ts";
+import { Compare, Compare_CompareResult, Compare_CompareTarget, DeleteRangeRequest, PutRequest, RequestOp } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import { StatusError } from "../../../core/base/proto/errors.ts";
 
 const KEY_COUNT = 40;
 

@@ -3,8 +3,8 @@ import { type ChildProcess, type StdioOptions, spawn } from "node:child_process"
 import { once } from "node:events";
 import { join } from "node:path";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import type { LabWord, MemberWord } from "../../../core/ground/probe/channel.ts";
-import type { ProbeRecord } from "../../../core/ground/probe/records.ts";
+import type { LabWord, MemberWord } from "../../../core/base/probe/channel.ts";
+import type { ProbeRecord } from "../../../core/base/probe/records.ts";
 import { nodeFlagsOf } from "../../../core/hosts/member/node-flags.ts";
 import { etcdctlWith, ourEtcd, realEtcd } from "./programs.ts";
 

@@ -3,8 +3,8 @@
  * can be while somebody waits for a number of them, and leaves the processors to the members and to other tests otherwise.
  */
 import { Http2Channel } from "../../../core/etcd/client/http2-channel.ts";
-import { KVService, PutRequest, RangeRequest } from "../../../core/ground/proto/gen/etcdserverpb.ts";
-import { StatusError } from "../../../core/ground/proto/errors.ts";
+import { KVService, PutRequest, RangeRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import { StatusError } from "../../../core/base/proto/errors.ts";
 
 /** Writes a second, of all workers together, while nobody waits for any. */
 const EASY_PACE = 250;

@@ -8,13 +8,13 @@ import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { etcdutl } from "../../../core/programs/etcdutl/index.ts";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import { AuthService, Compare, RequestOp } from "../../../core/ground/proto/gen/etcdserverpb.ts";
-import type { KeyValue } from "../../../core/ground/proto/gen/mvccpb.ts";
+import { AuthService, Compare, RequestOp } from "../../../core/base/proto/gen/etcdserverpb.ts";
+import type { KeyValue } from "../../../core/base/proto/gen/mvccpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { MemberProcess } from "../harness/member-process.ts";
 import { runProgram } from "../program-run.ts";
 import { type Release, isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
-import { isSince37, minorOf } from "../../../core/ground/platform/etcd-versions.ts";
+import { isSince37, minorOf } from "../../../core/base/platform/etcd-versions.ts";
 import { run } from "../harness/run.ts";
 
 vi.setConfig({ testTimeout: 180_000 });

@@ -3,7 +3,7 @@ import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import { DowngradeRequest_DowngradeAction, MaintenanceService } from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import { DowngradeRequest_DowngradeAction, MaintenanceService } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { isBuilt, needsRelease, newestOf } from "./releases.ts";
 

@@ -2,8 +2,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import { Code, type StatusError } from "../../../core/ground/proto/errors.ts";
-import * as pb from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import { Code, type StatusError } from "../../../core/base/proto/errors.ts";
+import * as pb from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { freePort } from "../harness/ports.ts";
 import { isBuilt, needsRelease, newestOf } from "./releases.ts";

@@ -1,8 +1,8 @@
 /** Requests that a member of ours does in several turns of its event loop, beside a real member of the same cluster, which does them at one go. */
 import { afterEach, describe, expect, it } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import { minorOf } from "../../../core/ground/platform/etcd-versions.ts";
-import * as pb from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import { minorOf } from "../../../core/base/platform/etcd-versions.ts";
+import * as pb from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
 

@@ -6,13 +6,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import * as pb from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { etcdctl } from "../../../core/programs/etcdctl/index.ts";
 import { freePorts } from "../harness/ports.ts";
 import { ourEtcd } from "../harness/programs.ts";
 import { type ProgramOutcome, runProgram } from "../program-run.ts";
 import { isBuilt, needsRelease, newestOf, type Release } from "./releases.ts";
-import { ETCD_MINORS, ETCD_RELEASES, type EtcdMinor, VERSION_VARIABLE } from "../../../core/ground/platform/etcd-versions.ts";
+import { ETCD_MINORS, ETCD_RELEASES, type EtcdMinor, VERSION_VARIABLE } from "../../../core/base/platform/etcd-versions.ts";
 import { outcomeOf } from "../harness/run.ts";
 
 const key = Buffer.from("a");

@@ -4,7 +4,7 @@
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import { DowngradeRequest_DowngradeAction, MaintenanceService, type StatusResponse } from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import { DowngradeRequest_DowngradeAction, MaintenanceService, type StatusResponse } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { keptHashes } from "../harness/kept-hashes.ts";
 import { type MemberPlan, MemberProcess } from "../harness/member-process.ts";

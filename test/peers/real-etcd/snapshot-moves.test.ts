@@ -9,7 +9,7 @@ import { etcdutl } from "../../../core/programs/etcdutl/index.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { runProgram } from "../program-run.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
-import { minorOf } from "../../../core/ground/platform/etcd-versions.ts";
+import { minorOf } from "../../../core/base/platform/etcd-versions.ts";
 import { run } from "../harness/run.ts";
 
 vi.setConfig({ testTimeout: 120_000 });

@@ -8,7 +8,7 @@ import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import { keptHashes } from "../harness/kept-hashes.ts";
 import { MemberProcess } from "../harness/member-process.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
-import { minorOf } from "../../../core/ground/platform/etcd-versions.ts";
+import { minorOf } from "../../../core/base/platform/etcd-versions.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 

@@ -6,9 +6,9 @@ import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { structuredPatch } from "diff";
-import { ShellSession } from "../../../core/hosts/shell/shell-session.ts";
-import { CapturingTerminal } from "../../../core/hosts/shell/terminal.ts";
-import type { SmallWorld } from "../../../core/hosts/shell/testing/small-world.ts";
+import { ShellSession } from "../../../core/userland/shell-session.ts";
+import { CapturingTerminal } from "../../../core/userland/terminal.ts";
+import type { SmallWorld } from "../../../core/userland/testing/small-world.ts";
 import { runToEnd } from "../../peers/harness/run.ts";
 
 const SCRIPT = "script.sh";

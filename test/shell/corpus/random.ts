@@ -1,5 +1,5 @@
 /** Harmless scripts that a seed decides: the same seed makes the same script. */
-import { type Random, seededRandom } from "../../../core/ground/platform/random.ts";
+import { type Random, seededRandom } from "../../../core/base/platform/random.ts";
 
 export function randomScript(seed: number): string {
   return new Writer(seededRandom(seed)).script();

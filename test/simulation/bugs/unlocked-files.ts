@@ -5,7 +5,7 @@ export const bug: Omit<OutsideBug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [
     {
-      file: "core/ground/platform/node/disk.ts",
+      file: "core/base/platform/node/disk.ts",
       from: "  const file = await lockFile(",
       to: '  if (path !== "") return { release: () => Promise.resolve() };\n  const file = await lockFile(',
     },

@@ -2,11 +2,11 @@
 import { openBackend } from "../../../core/etcd/backend/open-backend.ts";
 import type { RequestContext } from "../../../core/etcd/server/api.ts";
 import type { MemberServer } from "../../../core/etcd/server/etcd-server.ts";
-import { SimulatedDisk } from "../../../core/ground/platform/simulated-disk.ts";
-import { EtcdError } from "../../../core/ground/proto/errors.ts";
-import type { CompactionRequest } from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import { SimulatedDisk } from "../../../core/base/platform/simulated-disk.ts";
+import { EtcdError } from "../../../core/base/proto/errors.ts";
+import type { CompactionRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { lastRevision } from "../../../core/programs/etcdutl/restore-member.ts";
-import { Violation } from "../judges/violation.ts";
+import { Violation } from "../checkers/violation.ts";
 import type { Stage } from "../stage.ts";
 import type { Host } from "../world/host.ts";
 

@@ -2,9 +2,9 @@
  * One client: asks one member after the other for whatever a client may ask, waits for a while, and goes on. It calls the member where
  * the gRPC services do (core/etcd/server/api.ts).
  */
-import { EtcdError } from "../../../core/ground/proto/errors.ts";
+import { EtcdError } from "../../../core/base/proto/errors.ts";
 import type { EtcdServer, RequestContext } from "../../../core/etcd/server/api.ts";
-import * as pb from "../../../core/ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import type { History, KeyValue, LeaseNote, Operation } from "./history.ts";

@@ -1,5 +1,5 @@
 /** A client that watches everything, from one member after the other, and goes on after the last revision that it has seen. */
-import type { Event } from "../../../core/ground/proto/gen/mvccpb.ts";
+import type { Event } from "../../../core/base/proto/gen/mvccpb.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 

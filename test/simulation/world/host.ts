@@ -3,11 +3,11 @@
  * nothing more, and what its disk kept is what its next life finds.
  */
 import { type IncomingMessage, type Server, type ServerResponse, createServer } from "node:http";
-import { plainAddressBook } from "../../../core/ground/platform/address-book.ts";
-import type { Clock } from "../../../core/ground/platform/clock.ts";
-import { SimulatedDisk } from "../../../core/ground/platform/simulated-disk.ts";
-import type { LabChannel, LabWord, MemberWord } from "../../../core/ground/probe/channel.ts";
-import { type MemberFaults, noMemberFaults } from "../../../core/ground/probe/faults.ts";
+import { plainAddressBook } from "../../../core/base/platform/address-book.ts";
+import type { Clock } from "../../../core/base/platform/clock.ts";
+import { SimulatedDisk } from "../../../core/base/platform/simulated-disk.ts";
+import type { LabChannel, LabWord, MemberWord } from "../../../core/base/probe/channel.ts";
+import { type MemberFaults, noMemberFaults } from "../../../core/base/probe/faults.ts";
 import type { MemberServer } from "../../../core/etcd/server/etcd-server.ts";
 import type { Log } from "../../../core/etcd/server/log.ts";
 import type { MemberOptions } from "../../../core/etcd/server/options.ts";
@@ -15,7 +15,7 @@ import { type RunningMember, startMember } from "../../../core/etcd/server/start
 import type { MemberState } from "../../../core/etcd/server/state.ts";
 import { memberOptions, nameAt } from "./member-options.ts";
 import { processDisk } from "./process-disk.ts";
-import type { Destination } from "../../../core/ground/tls/plain-agent.ts";
+import type { Destination } from "../../../core/base/tls/plain-agent.ts";
 import type { World } from "./world.ts";
 
 export type Death = "kill" | "crash";

@@ -1,6 +1,6 @@
 /** What every simulated member is started with: etcd's defaults, but for logs that are cut soon, so that snapshots are an everyday matter. */
 import type { MemberOptions } from "../../../core/etcd/server/options.ts";
-import { ETCD_VERSION } from "../../../core/ground/platform/etcd-versions.ts";
+import { ETCD_VERSION } from "../../../core/base/platform/etcd-versions.ts";
 
 /** Host m300 is at 127.0.2.44, as hosts of labs are: names would be looked up in the world outside. */
 function addressOf(name: string): string {

@@ -3,7 +3,7 @@
  * when one side has given up. A host that loses power answers nobody; one whose process dies hangs up. Single messages that get
  * lost, doubled or overtaken are the members' own link faults (core/etcd/peer/link-faults.ts).
  */
-import type { Random } from "../../../core/ground/platform/random.ts";
+import type { Random } from "../../../core/base/platform/random.ts";
 import { SimulatedSocket, type Wire } from "./socket.ts";
 import type { Timeline } from "./timeline.ts";
 

@@ -2,7 +2,7 @@
  * The disk as one process sees it. Once the process is dead nothing that it still asks for is answered: code that runs on in the
  * simulator's memory stands still at its next call. Death may strike at any call, before it or after it.
  */
-import type { Disk, DiskFile } from "../../../core/ground/platform/disk.ts";
+import type { Disk, DiskFile } from "../../../core/base/platform/disk.ts";
 
 export interface ProcessLife {
   readonly alive: boolean;

@@ -1,6 +1,6 @@
 /** Simulated time: what is due, in order of time and, at the same time, of planning. */
 
-import type { Clock } from "../../../core/ground/platform/clock.ts";
+import type { Clock } from "../../../core/base/platform/clock.ts";
 
 interface Due {
   readonly at: number;

@@ -2,9 +2,9 @@
  * Some hosts, the network between them, and one timeline: everything that happens follows from one seed. The world tells its judges
  * what members do; it does not judge.
  */
-import type { Event } from "../../../core/ground/proto/gen/mvccpb.ts";
-import { type Random, seededRandom } from "../../../core/ground/platform/random.ts";
-import type { MemberWord } from "../../../core/ground/probe/channel.ts";
+import type { Event } from "../../../core/base/proto/gen/mvccpb.ts";
+import { type Random, seededRandom } from "../../../core/base/platform/random.ts";
+import type { MemberWord } from "../../../core/base/probe/channel.ts";
 import type { MemberState } from "../../../core/etcd/server/state.ts";
 import { Digest } from "./digest.ts";
 import { settle, takeOver } from "./event-loop.ts";

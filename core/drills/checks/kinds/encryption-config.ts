@@ -1,5 +1,5 @@
 import { parse } from "yaml";
-import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { parseEncryptionConfig } from "../../../kubernetes/server/encryption-config.ts";
 import { isMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { hostPathOf, mountsOf } from "../containers.ts";

@@ -1,4 +1,4 @@
-import type { KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
+import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import type { Args } from "../args.ts";
 import type { Eyes } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";

@@ -1,5 +1,5 @@
 import { APISERVER_PORT } from "../../../hosts/addresses.ts";
-import { backendOf, readConfiguration } from "../../../programs/haproxy/configuration.ts";
+import { backendOf, readConfiguration } from "../../../userland/tools/haproxy/configuration.ts";
 import type { CheckKind } from "../kind.ts";
 import { changedSince, processOf } from "../processes.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";

@@ -1,4 +1,4 @@
-import type { UnitStatus } from "../../../hosts/shell/world.ts";
+import type { UnitStatus } from "../../../userland/world.ts";
 import type { Args } from "../args.ts";
 import type { Eyes } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import { parse } from "yaml";
-import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { isWithin, mountsOf } from "../containers.ts";
 import type { Eyes } from "../eyes.ts";

@@ -1,5 +1,5 @@
 /** A clock that moves when told, for tests of what waits. */
-import type { Clock, Timer } from "../../../ground/platform/clock.ts";
+import type { Clock, Timer } from "../../../base/platform/clock.ts";
 
 interface Alarm {
   readonly due: number;

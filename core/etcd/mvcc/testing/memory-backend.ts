@@ -1,6 +1,6 @@
 /** A Backend without a file, for tests: one batch that is never written, commits that only run the hook. */
 import { bucketNames, type Backend, type BackendSnapshot, type BucketName, type KeyValuePair, type PairVisitor } from "../../backend/backend.ts";
-import { crc32c } from "../../../ground/platform/crc32c.ts";
+import { crc32c } from "../../../base/platform/crc32c.ts";
 import { mergedRange } from "../../backend/merged-range.ts";
 import { WriteBuffer } from "../../backend/write-buffer.ts";
 

@@ -1,5 +1,5 @@
 /** Peer URLs of a member to be added (etcd client/pkg/types/urls.go). */
-import { EtcdError } from "../../../ground/proto/errors.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
 
 const HTTP_URL = /^https?:\/\/(?:[^@/?#]*@)?(?:\[[^\]]*\]|[^:[\]/?#]*):[^:/?#]*(?:[?#].*)?$/i;
 const UNIX_URL = /^unixs?:/i;

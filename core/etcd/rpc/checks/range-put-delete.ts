@@ -1,6 +1,6 @@
 /** Form of the single-key-space requests, in etcd's order (server/etcdserver/api/v3rpc/key.go). All throw EtcdError. */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { EtcdError } from "../../../ground/proto/errors.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
 
 const SORT_ORDERS: ReadonlySet<number> = new Set(Object.values(pb.RangeRequest_SortOrder));
 const SORT_TARGETS: ReadonlySet<number> = new Set(Object.values(pb.RangeRequest_SortTarget));

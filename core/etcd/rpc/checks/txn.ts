@@ -2,9 +2,9 @@
  * Form of a transaction (etcd server/etcdserver/api/v3rpc/key.go): sizes and every operation first, then what may not
  * stand together in one branch. All throw EtcdError.
  */
-import { addAll } from "../../../ground/platform/long-lists.ts";
-import type * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { EtcdError } from "../../../ground/proto/errors.ts";
+import { addAll } from "../../../base/platform/long-lists.ts";
+import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
 import { checkDeleteRange, checkPut, checkRange } from "./range-put-delete.ts";
 
 /** @param opsMax max-txn-ops; a nested transaction has what its parent's largest list left of it */

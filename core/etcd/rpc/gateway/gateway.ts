@@ -2,12 +2,12 @@
  * The JSON gateway under /v3/ (grpc-gateway v2 as etcd sets it up in server/embed/serve.go): POST only, a unary answer as
  * one object, a stream as one `{"result":...}` a line, errors as `{"code":..,"message":..}`.
  */
-import { Code, StatusError } from "../../../ground/proto/errors.ts";
-import { nextTurn } from "../../../ground/platform/next-turn.ts";
-import { jsonPieces, toJson } from "../../../ground/proto/json.ts";
-import type { MethodInfo } from "../../../ground/proto/wire.ts";
-import type { Route, Routes } from "../carrier/route.ts";
-import { statusOf } from "../carrier/exchange.ts";
+import { Code, StatusError } from "../../../base/proto/errors.ts";
+import { nextTurn } from "../../../base/platform/next-turn.ts";
+import { jsonPieces, toJson } from "../../../base/proto/json.ts";
+import type { MethodInfo } from "../../../base/proto/wire.ts";
+import type { Route, Routes } from "../grpc/route.ts";
+import { statusOf } from "../grpc/exchange.ts";
 import { pathOf } from "../service-builder.ts";
 import type { CarrierLimits } from "../service.ts";
 import { onlyMessageOf, readableMessagesOf } from "./json-body.ts";

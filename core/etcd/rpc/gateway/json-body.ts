@@ -1,8 +1,8 @@
 /** Messages out of a JSON body, as grpc-gateway's decoder takes them: one value after the other, each as soon as it is whole. */
-import { Code, StatusError } from "../../../ground/proto/errors.ts";
-import { JsonCutter, JsonError, JsonSyntaxError } from "../../../ground/proto/exact-json.ts";
-import { fromJson, ProtoJsonError } from "../../../ground/proto/json.ts";
-import type { MethodInfo } from "../../../ground/proto/wire.ts";
+import { Code, StatusError } from "../../../base/proto/errors.ts";
+import { JsonCutter, JsonError, JsonSyntaxError } from "../../../base/proto/exact-json.ts";
+import { fromJson, ProtoJsonError } from "../../../base/proto/json.ts";
+import type { MethodInfo } from "../../../base/proto/wire.ts";
 import type { CarrierLimits } from "../service.ts";
 
 /** JSON may be longer than the message in it: base64, names, and room to breathe. */

@@ -1,7 +1,7 @@
 /** A call that comes from inside the member, such as the JSON gateway's: the same handlers and counters as over gRPC. */
-import { Code, StatusError } from "../../../ground/proto/errors.ts";
-import { statusOf } from "../carrier/exchange.ts";
-import type { Route } from "../carrier/route.ts";
+import { Code, StatusError } from "../../../base/proto/errors.ts";
+import { statusOf } from "../grpc/exchange.ts";
+import type { Route } from "../grpc/route.ts";
 import type { BidirectionalCall, CarrierLimits, Metadata } from "../service.ts";
 
 export interface LocalCallOptions {

@@ -1,5 +1,5 @@
 /** What an HTTP request hands on to the call behind it (grpc-gateway's runtime/context.go): token, metadata, timeout. */
-import { Code, StatusError } from "../../../ground/proto/errors.ts";
+import { Code, StatusError } from "../../../base/proto/errors.ts";
 import type { Metadata } from "../service.ts";
 
 /** Header names in lower case; a list where a header came several times. */

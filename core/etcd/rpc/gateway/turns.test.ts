@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { Code } from "../../../ground/proto/errors.ts";
+import { Code } from "../../../base/proto/errors.ts";
 import { type ClientService, serveClients } from "../serve-clients.ts";
 import { MemoryServer } from "../testing/memory-server.ts";
 import { Turns } from "./turns.ts";

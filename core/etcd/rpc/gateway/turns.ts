@@ -2,7 +2,7 @@
  * At most so many calls at once, the others in the order in which they came. etcd's gateway is a gRPC client of its own member with
  * one connection, and waits like any client where --max-concurrent-streams lets it open no more streams.
  */
-import { Code, StatusError } from "../../../ground/proto/errors.ts";
+import { Code, StatusError } from "../../../base/proto/errors.ts";
 
 export class Turns {
   private running = 0;

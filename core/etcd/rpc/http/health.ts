@@ -1,5 +1,5 @@
 /** /health, /livez and /readyz (etcd server/etcdserver/api/etcdhttp/health.go). */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { Log } from "../../server/log.ts";
 import { allowMethod, answer, errorText, type HttpExchange } from "./reply.ts";

@@ -3,9 +3,9 @@ import { request as httpRequest, Server } from "node:http";
 import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { Client, connect } from "../../client/index.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { Profile } from "../../../ground/proto/gen/profile.ts";
-import { EtcdError } from "../../../ground/proto/errors.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { Profile } from "../../../base/proto/gen/profile.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
 import { type ClientService, serveClients, type ServeOptions } from "../serve-clients.ts";
 import { MemoryServer } from "../testing/memory-server.ts";
 

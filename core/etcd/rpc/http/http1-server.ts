@@ -5,10 +5,10 @@
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { verifiedCommonName } from "../../../ground/tls/tls-gate.ts";
-import { refusalOf, type VisitorRules } from "../../../ground/platform/web-visitors.ts";
+import { verifiedCommonName } from "../../../base/tls/tls-gate.ts";
+import { refusalOf, type VisitorRules } from "../../../base/platform/web-visitors.ts";
 import { errorText, type HttpHandler, type Upgrade } from "./reply.ts";
-import { handedServer } from "../../../ground/platform/node/handed-server.ts";
+import { handedServer } from "../../../base/platform/node/handed-server.ts";
 
 export interface Http1Options {
   /** allowed origins; "*" or none: any; absent: nothing is said of origins, and OPTIONS is a method like others */

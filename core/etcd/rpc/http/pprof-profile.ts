@@ -1,6 +1,6 @@
 /** Profiles of V8 as pprof's: call trees become samples with their stacks. */
 import type { Profiler } from "node:inspector";
-import { type Function as PprofFunction, type Location, Profile, type Sample, type ValueType } from "../../../ground/proto/gen/profile.ts";
+import { type Function as PprofFunction, type Location, Profile, type Sample, type ValueType } from "../../../base/proto/gen/profile.ts";
 
 export interface CallNode {
   readonly callFrame: { readonly functionName: string; readonly url: string; readonly lineNumber: number };

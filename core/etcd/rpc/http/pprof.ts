@@ -8,7 +8,7 @@ import { gzipSync } from "node:zlib";
 import { answer, errorText, type HttpExchange } from "./reply.ts";
 import type { Http1Server } from "./http1-server.ts";
 import { type CallNode, CpuProfile, profileOf } from "./pprof-profile.ts";
-import { pause } from "../../../ground/platform/pause.ts";
+import { pause } from "../../../base/platform/pause.ts";
 
 const BASE = "/debug/pprof";
 /** Default and longest time of a CPU profile, s. */

@@ -1,5 +1,5 @@
 /** How long each method takes, for --metrics=extensive (go-grpc-middleware's grpc_server_handling_seconds). */
-import { Histogram } from "../../../ground/platform/histogram.ts";
+import { Histogram } from "../../../base/platform/histogram.ts";
 import type { Handler, ServiceTable } from "../service.ts";
 
 /** Prometheus' default bounds, seconds. */

@@ -1,8 +1,8 @@
 /** /metrics: what this layer counts, what the member says of itself, the process, and zeros for the rest of etcd's names. */
-import { Code } from "../../../ground/proto/errors.ts";
+import { Code } from "../../../base/proto/errors.ts";
 import type { EtcdServer, MetricSample } from "../../server/api.ts";
-import type { MethodCounters } from "../carrier/method-counters.ts";
-import type { Routes } from "../carrier/route.ts";
+import type { MethodCounters } from "../grpc/method-counters.ts";
+import type { Routes } from "../grpc/route.ts";
 import type { HealthCounters } from "../http/health.ts";
 import type { Http1Server } from "../http/http1-server.ts";
 import { answer, errorText } from "../http/reply.ts";
@@ -12,7 +12,7 @@ import { exposition, EXPOSITION_TYPE } from "./exposition.ts";
 import type { HandlingTimes } from "./handling-times.ts";
 import { processSamples } from "./process-samples.ts";
 import type { WatchTimes } from "./watch-times.ts";
-import { isSince37 } from "../../../ground/platform/etcd-versions.ts";
+import { isSince37 } from "../../../base/platform/etcd-versions.ts";
 
 export interface MetricSources {
   readonly server: EtcdServer;

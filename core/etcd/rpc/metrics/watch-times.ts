@@ -1,5 +1,5 @@
 /** How long it takes to tell watchers, waiting for slow ones included: the histograms of 3.7's send loop (v3rpc/metrics.go there). */
-import { exponentialBounds, Histogram } from "../../../ground/platform/histogram.ts";
+import { exponentialBounds, Histogram } from "../../../base/platform/histogram.ts";
 import type { MetricSample } from "../../server/api.ts";
 
 const BOUNDS = exponentialBounds(0.001, 2, 14);

@@ -1,5 +1,5 @@
 /** etcdserverpb.Auth (etcd server/etcdserver/api/v3rpc/auth.go). Headers are those of the apply. */
-import { AuthService } from "../../../ground/proto/gen/etcdserverpb.ts";
+import { AuthService } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import { fillHeader } from "./header.ts";
 

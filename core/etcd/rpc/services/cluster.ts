@@ -1,5 +1,5 @@
 /** etcdserverpb.Cluster (etcd server/etcdserver/api/v3rpc/member.go). Its headers carry no revision. */
-import { ClusterService, type ResponseHeader } from "../../../ground/proto/gen/etcdserverpb.ts";
+import { ClusterService, type ResponseHeader } from "../../../base/proto/gen/etcdserverpb.ts";
 import { checkMemberUrls } from "../checks/member-urls.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import { headerAt } from "./header.ts";

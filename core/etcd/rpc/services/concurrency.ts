@@ -2,10 +2,10 @@
  * Locks and elections as etcd keeps them for clients (client/v3/concurrency): a waiter is a key `<name>/<lease hex>`, and
  * the one with the lowest create revision owns. Nothing here is special to the store; it is plain transactions and watches.
  */
-import { Code, EtcdError, StatusError } from "../../../ground/proto/errors.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { Event_EventType, type KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
-import { prefixEnd } from "../../../ground/proto/prefix-end.ts";
+import { Code, EtcdError, StatusError } from "../../../base/proto/errors.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { Event_EventType, type KeyValue } from "../../../base/proto/gen/mvccpb.ts";
+import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import { checkTxn } from "../checks/txn.ts";
 

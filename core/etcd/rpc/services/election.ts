@@ -1,9 +1,9 @@
 /** v3electionpb.Election (etcd server/etcdserver/api/v3election, client/v3/concurrency/election.go). */
-import { EtcdError } from "../../../ground/proto/errors.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { Event_EventType, type KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
-import { type CampaignRequest, type CampaignResponse, ElectionService, type LeaderKey, type LeaderResponse } from "../../../ground/proto/gen/v3electionpb.ts";
-import { prefixEnd } from "../../../ground/proto/prefix-end.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { Event_EventType, type KeyValue } from "../../../base/proto/gen/mvccpb.ts";
+import { type CampaignRequest, type CampaignResponse, ElectionService, type LeaderKey, type LeaderResponse } from "../../../base/proto/gen/v3electionpb.ts";
+import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import { afterwards, asUnknown, enqueue, eventsOf, oldestOf, sessionLease, transact, waitForTurn } from "./concurrency.ts";

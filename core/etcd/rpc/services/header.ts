@@ -1,5 +1,5 @@
 /** Response headers, filled where the member has left them empty (etcd server/etcdserver/api/v3rpc/header.go). */
-import type { ResponseHeader } from "../../../ground/proto/gen/etcdserverpb.ts";
+import type { ResponseHeader } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { EtcdServer } from "../../server/api.ts";
 
 /** Ids and term always; the revision where the answer does not say its own. */

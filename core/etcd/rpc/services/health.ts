@@ -1,6 +1,6 @@
 /** grpc.health.v1.Health: the one service "" is SERVING (etcd server/etcdserver/api/v3rpc/health.go). */
-import { Code, StatusError } from "../../../ground/proto/errors.ts";
-import { HealthCheckResponse_ServingStatus as Status, HealthService } from "../../../ground/proto/gen/health.ts";
+import { Code, StatusError } from "../../../base/proto/errors.ts";
+import { HealthCheckResponse_ServingStatus as Status, HealthService } from "../../../base/proto/gen/health.ts";
 import type { Log } from "../../server/log.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import type { DefragListener } from "./maintenance.ts";

@@ -1,5 +1,5 @@
 /** etcdserverpb.KV (etcd server/etcdserver/api/v3rpc/key.go): the form checked, the rest is the member's. */
-import { KVService, type ResponseHeader } from "../../../ground/proto/gen/etcdserverpb.ts";
+import { KVService, type ResponseHeader } from "../../../base/proto/gen/etcdserverpb.ts";
 import { checkDeleteRange, checkPut, checkRange } from "../checks/range-put-delete.ts";
 import { checkTxn } from "../checks/txn.ts";
 import type { ServiceBuilder } from "../service-builder.ts";

@@ -1,6 +1,6 @@
 /** etcdserverpb.Lease (etcd server/etcdserver/api/v3rpc/lease.go). */
-import { EtcdError } from "../../../ground/proto/errors.ts";
-import { LeaseLeasesResponse, LeaseService, LeaseTimeToLiveResponse } from "../../../ground/proto/gen/etcdserverpb.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
+import { LeaseLeasesResponse, LeaseService, LeaseTimeToLiveResponse } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import { fillHeader, headerAt } from "./header.ts";
 

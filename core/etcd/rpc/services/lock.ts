@@ -1,6 +1,6 @@
 /** v3lockpb.Lock (etcd server/etcdserver/api/v3lock). */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { type LockRequest, type LockResponse, LockService } from "../../../ground/proto/gen/v3lockpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { type LockRequest, type LockResponse, LockService } from "../../../base/proto/gen/v3lockpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import { checkDeleteRange } from "../checks/range-put-delete.ts";
 import type { ServiceBuilder } from "../service-builder.ts";

@@ -1,10 +1,10 @@
 /** etcdserverpb.Maintenance (etcd server/etcdserver/api/v3rpc/maintenance.go). */
 import { createHash } from "node:crypto";
-import { ahead } from "../../../ground/platform/ahead.ts";
-import { EtcdError } from "../../../ground/proto/errors.ts";
-import { AlarmRequest_AlarmAction, MaintenanceService, SnapshotResponse } from "../../../ground/proto/gen/etcdserverpb.ts";
+import { ahead } from "../../../base/platform/ahead.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
+import { AlarmRequest_AlarmAction, MaintenanceService, SnapshotResponse } from "../../../base/proto/gen/etcdserverpb.ts";
 import { DATABASE_CHUNK_BYTES } from "../../server/api.ts";
-import { Writer } from "../../../ground/proto/wire.ts";
+import { Writer } from "../../../base/proto/wire.ts";
 import { SENT_BYTES_WAITING_MAX } from "../service.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import { fillHeader } from "./header.ts";

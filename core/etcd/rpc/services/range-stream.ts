@@ -3,7 +3,7 @@
  * max-request-bytes, all of one revision; header, `more` and `count` come with the last one. Answers of it put together
  * are the answer of Range.
  */
-import { Code, StatusError } from "../../../ground/proto/errors.ts";
+import { Code, StatusError } from "../../../base/proto/errors.ts";
 import {
   KVService,
   RangeRequest,
@@ -11,7 +11,7 @@ import {
   RangeRequest_SortTarget,
   RangeResponse,
   type RangeStreamResponse,
-} from "../../../ground/proto/gen/etcdserverpb.ts";
+} from "../../../base/proto/gen/etcdserverpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import { checkRange } from "../checks/range-put-delete.ts";
 import type { ServiceBuilder } from "../service-builder.ts";

@@ -2,11 +2,11 @@
 import { createHash } from "node:crypto";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Client, type ClientStream, connect } from "../../client/index.ts";
-import { Code } from "../../../ground/proto/errors.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { HealthService } from "../../../ground/proto/gen/health.ts";
-import { ElectionService } from "../../../ground/proto/gen/v3electionpb.ts";
-import { LockService } from "../../../ground/proto/gen/v3lockpb.ts";
+import { Code } from "../../../base/proto/errors.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { HealthService } from "../../../base/proto/gen/health.ts";
+import { ElectionService } from "../../../base/proto/gen/v3electionpb.ts";
+import { LockService } from "../../../base/proto/gen/v3lockpb.ts";
 import { type ClientService, serveClients } from "../serve-clients.ts";
 import { MemoryServer } from "../testing/memory-server.ts";
 

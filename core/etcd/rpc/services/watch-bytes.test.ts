@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { WatchResponse } from "../../../ground/proto/gen/etcdserverpb.ts";
-import { type Event, Event_EventType, KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
+import { WatchResponse } from "../../../base/proto/gen/etcdserverpb.ts";
+import { type Event, Event_EventType, KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import type { EtcdServer } from "../../server/api.ts";
 import { headerAt } from "./header.ts";
 import { WatchBytes } from "./watch-bytes.ts";

@@ -2,10 +2,10 @@
  * Answers of watchers as bytes. What differs between the watchers of one event is their id alone: header and events are
  * encoded once for all of them and copied behind each other, so a thousand watchers of one key cost one encoding.
  */
-import { nextTurn } from "../../../ground/platform/next-turn.ts";
-import { WatchResponse } from "../../../ground/proto/gen/etcdserverpb.ts";
-import { type Event, Event_EventType } from "../../../ground/proto/gen/mvccpb.ts";
-import { sizeInt, Writer } from "../../../ground/proto/wire.ts";
+import { nextTurn } from "../../../base/platform/next-turn.ts";
+import { WatchResponse } from "../../../base/proto/gen/etcdserverpb.ts";
+import { type Event, Event_EventType } from "../../../base/proto/gen/mvccpb.ts";
+import { sizeInt, Writer } from "../../../base/proto/wire.ts";
 import type { EtcdServer } from "../../server/api.ts";
 import { headerAt } from "./header.ts";
 

@@ -4,9 +4,9 @@
  * waiting, so every event up to its revision stands before it.
  */
 import type { WatchNotice, WatchStream } from "../../mvcc/api.ts";
-import { Code, EtcdError } from "../../../ground/proto/errors.ts";
-import { type WatchCreateRequest, WatchCreateRequest_FilterType as Filter, type WatchRequest, WatchResponse } from "../../../ground/proto/gen/etcdserverpb.ts";
-import type { Event } from "../../../ground/proto/gen/mvccpb.ts";
+import { Code, EtcdError } from "../../../base/proto/errors.ts";
+import { type WatchCreateRequest, WatchCreateRequest_FilterType as Filter, type WatchRequest, WatchResponse } from "../../../base/proto/gen/etcdserverpb.ts";
+import type { Event } from "../../../base/proto/gen/mvccpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { WatchTimes } from "../metrics/watch-times.ts";
 import { headerAt } from "./header.ts";

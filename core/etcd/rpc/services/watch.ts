@@ -1,6 +1,6 @@
 /** etcdserverpb.Watch (etcd server/etcdserver/api/v3rpc/watch.go): one `WatchSession` for each stream. */
-import { EtcdError } from "../../../ground/proto/errors.ts";
-import { type WatchRequest, WatchService } from "../../../ground/proto/gen/etcdserverpb.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
+import { type WatchRequest, WatchService } from "../../../base/proto/gen/etcdserverpb.ts";
 import type { Log } from "../../server/log.ts";
 import type { WatchTimes } from "../metrics/watch-times.ts";
 import type { ServiceBuilder } from "../service-builder.ts";

@@ -1,8 +1,8 @@
 /** Range and Txn of the member in memory, the plain way (the real ones are in core/etcd/server). */
 import type { ReadView, WriteTransaction } from "../../mvcc/api.ts";
-import { EtcdError } from "../../../ground/proto/errors.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import type { KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import type { MemoryLeases } from "./memory-leases.ts";
 
 const { RangeRequest_SortOrder: Order, RangeRequest_SortTarget: Target, Compare_CompareTarget: Subject, Compare_CompareResult: Result } = pb;

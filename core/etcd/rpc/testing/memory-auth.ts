@@ -3,11 +3,11 @@ import { applyAuth, type AuthResponse } from "../../apply/auth-requests.ts";
 import { AuthStore } from "../../auth/auth-store.ts";
 import { SimpleTokens } from "../../auth/simple-tokens.ts";
 import { MemoryBackend } from "../../mvcc/testing/memory-backend.ts";
-import { nodeClock } from "../../../ground/platform/node/clock.ts";
-import { seededRandom } from "../../../ground/platform/random.ts";
-import { EtcdError } from "../../../ground/proto/errors.ts";
-import type * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { InternalAuthenticateRequest, InternalRaftRequest } from "../../../ground/proto/gen/internalpb.ts";
+import { nodeClock } from "../../../base/platform/node/clock.ts";
+import { seededRandom } from "../../../base/platform/random.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
+import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { InternalAuthenticateRequest, InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
 import type { AuthCalls, RequestContext } from "../../server/api.ts";
 import type { AuthInfo } from "../../auth/tokens.ts";
 

@@ -1,5 +1,5 @@
 /** Leases of the member in memory: nothing expires by itself, time passes when a test says so. */
-import { EtcdError } from "../../../ground/proto/errors.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
 import type { LeaseAttachments } from "../../mvcc/api.ts";
 
 export interface MemoryLease {

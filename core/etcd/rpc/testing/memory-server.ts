@@ -5,10 +5,10 @@
 import type { Store, WatchStream, WriteTransaction } from "../../mvcc/api.ts";
 import { openStore } from "../../mvcc/store.ts";
 import { MemoryBackend } from "../../mvcc/testing/memory-backend.ts";
-import { nodeClock } from "../../../ground/platform/node/clock.ts";
-import { EtcdError } from "../../../ground/proto/errors.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import type { KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
+import { nodeClock } from "../../../base/platform/node/clock.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import type {
   ClusterCalls,
   DatabaseStream,

@@ -1,5 +1,5 @@
 /** /v2/auth: users, roles and auth itself (etcd 3.4 etcdserver/api/v2http/client_auth.go). */
-import { StatusError } from "../../../ground/proto/errors.ts";
+import { StatusError } from "../../../base/proto/errors.ts";
 import type { EtcdServer } from "../../server/api.ts";
 import { hex } from "../../server/log.ts";
 import type { Http1Server } from "../http/http1-server.ts";

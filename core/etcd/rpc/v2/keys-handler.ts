@@ -1,6 +1,6 @@
 /** /v2/keys: requests to store operations, events and errors to answers (etcd 3.4 api/v2http/client.go). */
 import type { ServerResponse } from "node:http";
-import { StatusError } from "../../../ground/proto/errors.ts";
+import { StatusError } from "../../../base/proto/errors.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import { hex } from "../../server/log.ts";
 import type { Http1Server } from "../http/http1-server.ts";

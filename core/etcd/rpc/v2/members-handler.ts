@@ -1,6 +1,6 @@
 /** /v2/members and /v2/machines (etcd 3.4 api/v2http). */
-import { EtcdError, StatusError } from "../../../ground/proto/errors.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import { EtcdError, StatusError } from "../../../base/proto/errors.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import { hex } from "../../server/log.ts";
 import type { Http1Server } from "../http/http1-server.ts";

@@ -2,7 +2,7 @@
  * Nodes of the v2 tree: how they are kept under a v3 key, and how they are told to clients. A node is one v3 pair whose
  * value is a JSON document; an index is the v3 revision.
  */
-import type { KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
+import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 
 /** Value of a node's v3 key. Indexes are only written down where the pair's own revisions do not tell them. */
 interface StoredNode {

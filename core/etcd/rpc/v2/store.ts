@@ -2,7 +2,7 @@
  * The v2 tree over the v3 store: every change is one guarded transaction that also records its event; a change that lost
  * a race reads again. Semantics and order of checks: etcd 3.4 server/etcdserver/api/v2store/store.go.
  */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import { V2Error } from "./errors.ts";
 import { atIndex, storeEvent, type V2Action, type V2Event } from "./event.ts";

@@ -1,6 +1,6 @@
 /** Events of the v2 tree from an index on: the history of `<prefix>/act`, and what leases took away without an action. */
-import type { Event } from "../../../ground/proto/gen/mvccpb.ts";
-import { Event_EventType } from "../../../ground/proto/gen/mvccpb.ts";
+import type { Event } from "../../../base/proto/gen/mvccpb.ts";
+import { Event_EventType } from "../../../base/proto/gen/mvccpb.ts";
 import type { EtcdServer } from "../../server/api.ts";
 import { V2Error } from "./errors.ts";
 import { restoreEvent, type V2Event } from "./event.ts";

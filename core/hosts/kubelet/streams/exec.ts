@@ -1,11 +1,11 @@
 /** `kubectl exec` over a WebSocket. What runs has the container's files and programs, as in `crictl exec`. */
 import type { RawData, WebSocket } from "ws";
-import { execInContainer } from "../../shell/commands/container-exec.ts";
-import { ContainerError, type ContainerDesk } from "../../shell/containers.ts";
-import { ShellSession } from "../../shell/shell-session.ts";
-import { TerminalSession } from "../../shell/terminal-session.ts";
-import type { ShellTerminal } from "../../shell/terminal.ts";
-import type { ShellHost, ShellWorld } from "../../shell/world.ts";
+import { execInContainer } from "../../../userland/commands/container-exec.ts";
+import { ContainerError, type ContainerDesk } from "../../../userland/containers.ts";
+import { ShellSession } from "../../../userland/shell-session.ts";
+import { TerminalSession } from "../../../userland/terminal-session.ts";
+import type { ShellTerminal } from "../../../userland/terminal.ts";
+import type { ShellHost, ShellWorld } from "../../../userland/world.ts";
 import { CLOSE, ERROR, RESIZE, sendOn, STDERR, STDIN, STDOUT } from "./channels.ts";
 
 const SHELL = /^(?:\/bin\/)?(?:ba)?sh$/;

@@ -2,9 +2,9 @@
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { createWebSocketStream, type WebSocket, WebSocketServer } from "ws";
-import type { AddressBook } from "../../../ground/platform/address-book.ts";
-import type { ContainerDesk } from "../../shell/containers.ts";
-import type { ShellWorld } from "../../shell/world.ts";
+import type { AddressBook } from "../../../base/platform/address-book.ts";
+import type { ContainerDesk } from "../../../userland/containers.ts";
+import type { ShellWorld } from "../../../userland/world.ts";
 import type { Container } from "../container-runtime.ts";
 import { serveAttach } from "./attach.ts";
 import { serveExec } from "./exec.ts";

@@ -4,7 +4,7 @@
  */
 import { connect } from "node:net";
 import type { Duplex } from "node:stream";
-import type { AddressBook } from "../../../ground/platform/address-book.ts";
+import type { AddressBook } from "../../../base/platform/address-book.ts";
 import { serveSpdy } from "./spdy.ts";
 
 export const PORT_FORWARD = "portforward.k8s.io";

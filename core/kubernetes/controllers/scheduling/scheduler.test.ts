@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { nodeClock as clock } from "../../../ground/platform/node/clock.ts";
+import { nodeClock as clock } from "../../../base/platform/node/clock.ts";
 import type { Api } from "../../server/api.ts";
 import { conditionOf } from "../../server/conditions.ts";
 import { PLAIN_DELETE } from "../../server/delete-options.ts";

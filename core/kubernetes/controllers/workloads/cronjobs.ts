@@ -1,7 +1,7 @@
 /** Cron jobs: a job for each time that is due (kubernetes pkg/controller/cronjob). */
 import type { KubeObject } from "../../schema/index.ts";
-import { type CalendarTimes, nextTime } from "../../../ground/schedule/calendar.ts";
-import { cronTimes } from "../../../ground/schedule/crontab.ts";
+import { type CalendarTimes, nextTime } from "../../../base/schedule/calendar.ts";
+import { cronTimes } from "../../../base/schedule/crontab.ts";
 import { at, isMap, type JsonMap, listAt, numberAt, sameJson, textAt, timeText } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isFinished } from "./jobs.ts";

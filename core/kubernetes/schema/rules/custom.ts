@@ -1,6 +1,6 @@
 /** The values of a custom resource against the JSON schema of its definition, with the wording of Kubernetes' structural validation. */
-import { testerOf } from "../../../ground/expressions/bounded.ts";
-import { ExpressionError } from "../../../ground/expressions/expression-error.ts";
+import { testerOf } from "../../../base/expressions/bounded.ts";
+import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 import { isDeepStrictEqual } from "node:util";
 import type { FieldError } from "../object.ts";
 import { isObject } from "../read.ts";

@@ -1,5 +1,5 @@
 /** The rules of what makes pods: deployments and their like, jobs, autoscalers (pkg/apis/apps, batch and autoscaling, validation). */
-import { cronProblem } from "../../../ground/schedule/cron-problem.ts";
+import { cronProblem } from "../../../base/schedule/cron-problem.ts";
 import { jobLabels, type KubeObject } from "../object.ts";
 import { isObject } from "../read.ts";
 import { type Findings, items, type Json, part, validateLabels } from "./findings.ts";

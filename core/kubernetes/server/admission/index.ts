@@ -2,7 +2,7 @@
  * What depends on other objects when one is written (kubernetes plugin/pkg/admission). First plugins may change the object, then the
  * rules of its kind are looked at, then plugins may refuse it.
  */
-import { subjectOf } from "../../../ground/tls/requests.ts";
+import { subjectOf } from "../../../base/tls/requests.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { containersOf } from "../amounts.ts";
 import { goBytes } from "../../schema/go-text.ts";

@@ -1,5 +1,5 @@
 /** The API on a store in memory, with ids and chance that are the same each time. */
-import type { Clock } from "../../../ground/platform/clock.ts";
+import type { Clock } from "../../../base/platform/clock.ts";
 import { Api, type ApiOptions } from "../api.ts";
 import { ClusterIps } from "../cluster-ips.ts";
 import { noEncryption } from "../encryption-config.ts";

@@ -1,5 +1,5 @@
 /** What a client is told of an object that is taken, but has something out of date or without effect (each strategy's WarningsOnCreate and -Update). */
-import { checkPair, TlsError } from "../../../ground/tls/tls-info.ts";
+import { checkPair, TlsError } from "../../../base/tls/tls-info.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { at, isMap, listAt, sameJson, textAt } from "../kube-object.ts";
 import { type ServedType, typeName } from "../served-type.ts";

@@ -1,6 +1,6 @@
 /** The one certificate that every client of a host's API server is shown, the same but expired yesterday. */
 import { readFileSync } from "node:fs";
-import { expiredCopy } from "../../../ground/tls/expired-copy.ts";
+import { expiredCopy } from "../../../base/tls/expired-copy.ts";
 import { KUBE_PKI } from "../../../hosts/apiserver/kubernetes-pki.ts";
 import { type Damage, existing } from "./damage.ts";
 

@@ -1,6 +1,6 @@
 /** One flipped bit, where a reader meets it. */
 import { posix } from "node:path";
-import type { FileRegion } from "../../contract/file-faults.ts";
+import type { FileRegion } from "../../../contract/file-faults.ts";
 import { kindOf } from "../../disk/data-dir.ts";
 import { WalRecords } from "../../disk/wal-records.ts";
 import { readAt, weakSpot } from "../../disk/weak-spots.ts";

@@ -1,7 +1,7 @@
 /** Certificates that are the same, but expired yesterday. */
 import { readFileSync } from "node:fs";
-import { expiredCopy } from "../../../ground/tls/expired-copy.ts";
-import { CommandError } from "../../contract/host.ts";
+import { expiredCopy } from "../../../base/tls/expired-copy.ts";
+import { CommandError } from "../../../contract/host.ts";
 import { type Damage, existing } from "./damage.ts";
 
 export const damage: Damage = (host, now) => {

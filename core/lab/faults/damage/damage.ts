@@ -1,6 +1,6 @@
-/** Damage to the files of a host. Each is a file of this folder that exports one as `damage`, named as its entry in core/lab/contract/host-faults. */
+/** Damage to the files of a host. Each is a file of this folder that exports one as `damage`, named as its entry in core/contract/host-faults. */
 import { existsSync } from "node:fs";
-import { CommandError } from "../../contract/host.ts";
+import { CommandError } from "../../../contract/host.ts";
 import type { LabHostMachine } from "../../../hosts/lab-host.ts";
 
 /** What changes at one place; `real` is where it lies on the laptop's disk. */

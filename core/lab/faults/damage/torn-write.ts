@@ -1,7 +1,7 @@
 /** A crash takes back what the disk had not finished: the end of the last write is zeros, from a sector's start on. */
 import { readdirSync } from "node:fs";
 import { posix } from "node:path";
-import { CommandError } from "../../contract/host.ts";
+import { CommandError } from "../../../contract/host.ts";
 import { WalRecords } from "../../disk/wal-records.ts";
 import { lastWrite, readAt } from "../../disk/weak-spots.ts";
 import { type Damage, existing } from "./damage.ts";

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server } from "node:net";
 import { afterEach, describe, expect, it } from "vitest";
-import { plainAddressBook } from "../../../ground/platform/address-book.ts";
+import { plainAddressBook } from "../../../base/platform/address-book.ts";
 import { silentLog } from "../../../etcd/server/log.ts";
 import type { ZapLog } from "../log.ts";
 import { Gateway, gatewayCommand, type GatewayEndpoint } from "./gateway.ts";

@@ -4,8 +4,8 @@
  */
 import { lookup } from "node:dns/promises";
 import { connect, createServer, isIP, type Socket } from "node:net";
-import type { AddressBook, HostAddressBook } from "../../../ground/platform/address-book.ts";
-import { listenFailure, placeFor, socketAddress } from "../../../ground/platform/listening.ts";
+import type { AddressBook, HostAddressBook } from "../../../base/platform/address-book.ts";
+import { listenFailure, placeFor, socketAddress } from "../../../base/platform/listening.ts";
 import { formatDuration } from "../../go/duration.ts";
 import type { FlagDefinition } from "../../cobra/flags.ts";
 import type { ZapLog } from "../log.ts";

@@ -1,8 +1,8 @@
 /** `--discovery-srv` of the proxies: where members serve clients, by DNS (etcd client/pkg/srv: GetClient; server/etcdmain/util.go). */
 import { connect } from "node:net";
 import { getServers } from "node:dns";
-import type { AddressBook } from "../../../ground/platform/address-book.ts";
-import { readAuthorities, TlsError } from "../../../ground/tls/tls-info.ts";
+import type { AddressBook } from "../../../base/platform/address-book.ts";
+import { readAuthorities, TlsError } from "../../../base/tls/tls-info.ts";
 import type { ZapLog } from "../log.ts";
 import type { SrvRecord, SrvResolver } from "../srv-discovery.ts";
 import { ProxyFailure } from "./proxy-command.ts";

@@ -3,7 +3,7 @@ import { parseGoInt } from "../../cobra/flags.ts";
 import { Exit, ExitError } from "../../cobra/command.ts";
 import { goUnquote } from "../../go/quote.ts";
 import type { ProgramIo } from "../../program.ts";
-import { prefixEnd } from "../../../ground/proto/prefix-end.ts";
+import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 
 export const bad = (message: string): ExitError => new ExitError(Exit.BadArgs, message);
 

@@ -1,6 +1,6 @@
 /** auth enable, disable, status. */
-import { StatusError, EtcdError } from "../../../ground/proto/errors.ts";
-import { AuthService } from "../../../ground/proto/gen/etcdserverpb.ts";
+import { StatusError, EtcdError } from "../../../base/proto/errors.ts";
+import { AuthService } from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit } from "../../cobra/command.ts";
 import { connected } from "../connection.ts";
 import { authStatus } from "../printers/auth.ts";

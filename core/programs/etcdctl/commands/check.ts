@@ -1,7 +1,7 @@
 /** check perf and check datascale: a load for a minute, judged by etcdctl's own bounds. */
 import { randomBytes } from "node:crypto";
-import { largest } from "../../../ground/platform/long-lists.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import { largest } from "../../../base/platform/long-lists.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
 import { humanBytes } from "../../go/text.ts";

@@ -1,7 +1,7 @@
 /** elect: stands for an election, or with -l shows who is elected (etcd etcdctl elect_command.go, client/v3/concurrency). */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import type { KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
-import { prefixEnd } from "../../../ground/proto/prefix-end.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
+import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { type Connection, connected } from "../connection.ts";

@@ -1,10 +1,10 @@
 /** endpoint health, status, hashkv: each endpoint asked on its own, in parallel. */
-import type * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { formatDuration } from "../../go/duration.ts";
 import { type Connection, connected } from "../connection.ts";
 import { type EndpointHealth, printAnswer } from "../printers/index.ts";
-import { memberRefusal } from "../../../ground/platform/stored-addresses.ts";
+import { memberRefusal } from "../../../base/platform/stored-addresses.ts";
 
 /** @param cluster all that the member list knows, not those of --endpoints */
 async function endpointsOf(connection: Connection, cluster: boolean): Promise<readonly string[]> {

@@ -1,5 +1,5 @@
 /** get, put and del as requests: shared by the commands themselves and by the lines of a txn. */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type FlagDefinition, FlagSet } from "../../cobra/flags.ts";
 import { Exit, ExitError } from "../../cobra/command.ts";
 import { bad, hexId, keyRange } from "./arguments.ts";

@@ -1,7 +1,7 @@
 /** lease grant, revoke, timetolive, list, keep-alive. */
 import { keepLease, renewLease } from "../../../etcd/client/index.ts";
-import type * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { EtcdError } from "../../../ground/proto/errors.ts";
+import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { EtcdError } from "../../../base/proto/errors.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import type { ProgramIo } from "../../program.ts";

@@ -1,5 +1,5 @@
 /** alarm, defrag, move-leader, downgrade, auth status. */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { formatDuration } from "../../go/duration.ts";

@@ -1,6 +1,6 @@
 /** make-mirror: copies keys to another cluster and follows their changes (etcd etcdctl make_mirror_command.go, client/v3/mirror). */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { prefixEnd } from "../../../ground/proto/prefix-end.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { type Connection, connected, type ConnectionFlags } from "../connection.ts";

@@ -1,5 +1,5 @@
 /** member add, remove, update, list, promote. */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { InitialClusterError, parseUrls } from "../../../etcd/membership/initial-cluster.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagDefinition } from "../../cobra/flags.ts";

@@ -1,7 +1,7 @@
 /** role add, delete, get, list, grant-permission, revoke-permission. */
-import { Permission_Type } from "../../../ground/proto/gen/authpb.ts";
-import { AuthService } from "../../../ground/proto/gen/etcdserverpb.ts";
-import { prefixEnd } from "../../../ground/proto/prefix-end.ts";
+import { Permission_Type } from "../../../base/proto/gen/authpb.ts";
+import { AuthService } from "../../../base/proto/gen/etcdserverpb.ts";
+import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import { type Command, Exit } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
 import { connected } from "../connection.ts";

@@ -1,7 +1,7 @@
 /** snapshot save; status and restore as 3.5 had them, done by etcdutl with 3.5's note. */
-import { goError } from "../../../ground/platform/system-words.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { Code, goStatusText, StatusError } from "../../../ground/proto/errors.ts";
+import { goError } from "../../../base/platform/system-words.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { Code, goStatusText, StatusError } from "../../../base/proto/errors.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { humanBytes } from "../../go/text.ts";
 import { ownPath } from "../../own-path.ts";
@@ -10,7 +10,7 @@ import { clientLogText, connected } from "../connection.ts";
 import { logLine } from "../globals.ts";
 import { SnapshotDownload } from "../snapshot-download.ts";
 import { bad } from "./arguments.ts";
-import { constants, lstatSync, open, rename, rm } from "../../../ground/platform/rights/fs.ts";
+import { constants, lstatSync, open, rename, rm } from "../../../base/platform/permissions/fs.ts";
 
 const EXAMPLE = `# Of the member on this host, under a name with the time in it
 etcdctl snapshot save /backup/etcd-$(date +%Y%m%d-%H%M%S).db

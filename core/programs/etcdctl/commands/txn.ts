@@ -1,5 +1,5 @@
 /** txn: three blocks of lines (compares, then-requests, else-requests), each ended by an empty line. */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { goQuote, goUnquote } from "../../go/quote.ts";
 import { connected } from "../connection.ts";

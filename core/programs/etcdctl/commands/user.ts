@@ -1,5 +1,5 @@
 /** user add, delete, get, list, passwd, grant-role, revoke-role. */
-import { AuthService } from "../../../ground/proto/gen/etcdserverpb.ts";
+import { AuthService } from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit } from "../../cobra/command.ts";
 import { askPassword, readStdinLine } from "../../password-prompt.ts";
 import type { ProgramIo } from "../../program.ts";

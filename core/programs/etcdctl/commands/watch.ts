@@ -1,7 +1,7 @@
 /** watch: events as they come, one or many watchers (-i), a command run for each event. */
 import { type WatchListener, Watches } from "../../../etcd/client/index.ts";
-import { Code, EtcdError, goErrorText, StatusError } from "../../../ground/proto/errors.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import { Code, EtcdError, goErrorText, StatusError } from "../../../base/proto/errors.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type FlagDefinition, FlagError, FlagSet } from "../../cobra/flags.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { goQuote } from "../../go/quote.ts";

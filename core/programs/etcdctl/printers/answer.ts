@@ -1,6 +1,6 @@
 /** What a command has to say, before a format is chosen. */
-import type * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import type { Codec } from "../../../ground/proto/wire.ts";
+import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import type { Codec } from "../../../base/proto/wire.ts";
 
 export interface EndpointHealth {
   readonly endpoint: string;

@@ -1,8 +1,8 @@
 /** What commands about users, roles and auth say. */
-import { Permission_Type, type Permission } from "../../../ground/proto/gen/authpb.ts";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { prefixEnd } from "../../../ground/proto/prefix-end.ts";
-import type { Codec } from "../../../ground/proto/wire.ts";
+import { Permission_Type, type Permission } from "../../../base/proto/gen/authpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { prefixEnd } from "../../../base/proto/prefix-end.ts";
+import type { Codec } from "../../../base/proto/wire.ts";
 import { goQuote } from "../../go/quote.ts";
 import type { Answer } from "./answer.ts";
 

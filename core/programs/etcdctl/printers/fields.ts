@@ -1,6 +1,6 @@
 /** `-w fields`: one `"Name" : value` a line. */
-import type * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import type { KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
+import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { ExitError } from "../../cobra/command.ts";
 import { goQuote } from "../../go/quote.ts";
 import type { Answer, PrintOptions } from "./answer.ts";

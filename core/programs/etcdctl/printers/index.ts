@@ -1,5 +1,5 @@
 /** Chooses the printer of `-w`. */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { ExitError } from "../../cobra/command.ts";
 import { asciiTable } from "../../go/text.ts";

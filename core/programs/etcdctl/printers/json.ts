@@ -2,9 +2,9 @@
  * `-w json`: what Go's encoding/json makes of etcd's structs: the schema's names, integers bare (so uint64 stay exact), bytes as
  * base64, zero fields left out, one line.
  */
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import { Event } from "../../../ground/proto/gen/mvccpb.ts";
-import type { Codec, FieldInfo } from "../../../ground/proto/wire.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import { Event } from "../../../base/proto/gen/mvccpb.ts";
+import type { Codec, FieldInfo } from "../../../base/proto/wire.ts";
 import type { Answer, PrintOptions } from "./answer.ts";
 
 function goString(text: string): string {

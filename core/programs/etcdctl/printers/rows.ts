@@ -1,5 +1,5 @@
 /** Rows that `simple` joins with commas and `table` frames (etcd etcdctl/ctlv3/command/printer.go). */
-import type * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { humanBytes } from "../../go/text.ts";
 import type { EndpointHealth } from "./answer.ts";
 

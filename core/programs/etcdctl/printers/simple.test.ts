@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
+import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { printSimple } from "./simple.ts";
 
 it("pads short ids in sentences about members, and not in the one about leadership", () => {

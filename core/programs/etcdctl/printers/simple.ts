@@ -1,6 +1,6 @@
 /** `-w simple`: what people and most scripts read. */
-import type * as pb from "../../../ground/proto/gen/etcdserverpb.ts";
-import type { KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
+import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
+import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { endpointHashRows, endpointStatusRows, memberRows } from "./rows.ts";
 import type { Answer, PrintOptions } from "./answer.ts";
 

@@ -1,11 +1,11 @@
 /** The v2 HTTP API as etcdctl's v2 commands use it: endpoints tried in turn, errors as etcd words them. */
 import { type IncomingMessage, type RequestOptions, request, STATUS_CODES } from "node:http";
-import { type SecureTarget, TlsAgent } from "../../../ground/tls/tls-agent.ts";
-import { TlsDialer } from "../../../ground/tls/tls-dial.ts";
-import { noTls } from "../../../ground/tls/tls-info.ts";
-import { tlsErrorText } from "../../../ground/tls/tls-words.ts";
+import { type SecureTarget, TlsAgent } from "../../../base/tls/tls-agent.ts";
+import { TlsDialer } from "../../../base/tls/tls-dial.ts";
+import { noTls } from "../../../base/tls/tls-info.ts";
+import { tlsErrorText } from "../../../base/tls/tls-words.ts";
 import type { ProgramIo } from "../../program.ts";
-import { memberRefusal } from "../../../ground/platform/stored-addresses.ts";
+import { memberRefusal } from "../../../base/platform/stored-addresses.ts";
 
 export interface V2Node {
   readonly key?: string;

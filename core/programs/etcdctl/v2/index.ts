@@ -1,10 +1,10 @@
 /** `ETCDCTL_API=2 etcdctl`: the commands as 3.4 had them (etcdctl/ctlv2). Global flags stand before the command. */
-import { TlsDialer } from "../../../ground/tls/tls-dial.ts";
-import { TlsError, noTls, readTlsFile } from "../../../ground/tls/tls-info.ts";
+import { TlsDialer } from "../../../base/tls/tls-dial.ts";
+import { TlsError, noTls, readTlsFile } from "../../../base/tls/tls-info.ts";
 import { parseDuration } from "../../go/duration.ts";
 import { askPassword } from "../../password-prompt.ts";
 import type { Program, ProgramIo } from "../../program.ts";
-import { versionIn } from "../../../ground/platform/etcd-versions.ts";
+import { versionIn } from "../../../base/platform/etcd-versions.ts";
 import { authCommands } from "./auth.ts";
 import { backupCommand } from "./backup.ts";
 import { failure, type V2Command, type V2Context, V2Exit } from "./command.ts";

@@ -9,12 +9,12 @@ import { type GoJson, type GoJsonObject, isGoJsonObject, parseGoJson, stringifyG
 import { saveMember } from "../../../etcd/membership/cluster-records.ts";
 import type { Member } from "../../../etcd/membership/member.ts";
 import { encodeV2Snapshot } from "../../../etcd/membership/v2-snapshot.ts";
-import { nodeClock } from "../../../ground/platform/node/clock.ts";
-import { nodeDisk } from "../../../ground/platform/node/disk.ts";
-import type { Entry, HardState } from "../../../ground/proto/gen/raftpb.ts";
-import { ConfState, EntryType, Snapshot, SnapshotMetadata } from "../../../ground/proto/gen/raftpb.ts";
-import { Metadata } from "../../../ground/proto/gen/v2pb.ts";
-import { Snapshot as WalSnapshot } from "../../../ground/proto/gen/walpb.ts";
+import { nodeClock } from "../../../base/platform/node/clock.ts";
+import { nodeDisk } from "../../../base/platform/node/disk.ts";
+import type { Entry, HardState } from "../../../base/proto/gen/raftpb.ts";
+import { ConfState, EntryType, Snapshot, SnapshotMetadata } from "../../../base/proto/gen/raftpb.ts";
+import { Metadata } from "../../../base/proto/gen/v2pb.ts";
+import { Snapshot as WalSnapshot } from "../../../base/proto/gen/walpb.ts";
 import { Snapshotter } from "../../../etcd/snap/snapshotter.ts";
 import { readWal } from "../../../etcd/wal/read-records.ts";
 import { Wal } from "../../../etcd/wal/wal.ts";

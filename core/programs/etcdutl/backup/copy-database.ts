@@ -3,10 +3,10 @@ import { setTimeout as pause } from "node:timers/promises";
 import { hotCopy } from "../../../etcd/backend/hot-copy.ts";
 import { Database } from "../../../etcd/bbolt/database.ts";
 import { BboltError } from "../../../etcd/bbolt/errors.ts";
-import type { HeldLock } from "../../../ground/platform/disk.ts";
-import { nodeClock } from "../../../ground/platform/node/clock.ts";
-import { nodeDisk } from "../../../ground/platform/node/disk.ts";
-import { untilUnlocked } from "../../../ground/platform/until-unlocked.ts";
+import type { HeldLock } from "../../../base/platform/disk.ts";
+import { nodeClock } from "../../../base/platform/node/clock.ts";
+import { nodeDisk } from "../../../base/platform/node/disk.ts";
+import { untilUnlocked } from "../../../base/platform/until-unlocked.ts";
 
 /** How often a copy of a database that is written meanwhile is tried, and the pause between, ms. */
 const ATTEMPTS = 40;

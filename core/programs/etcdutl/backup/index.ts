@@ -1,7 +1,7 @@
 /** `etcdctl backup`'s work, and what its failures are called. */
 import { BboltError } from "../../../etcd/bbolt/errors.ts";
 import { GoJsonError } from "../../../etcd/membership/go-json.ts";
-import { DiskError } from "../../../ground/platform/disk.ts";
+import { DiskError } from "../../../base/platform/disk.ts";
 import { SnapError } from "../../../etcd/snap/snap-error.ts";
 import { WalError } from "../../../etcd/wal/wal-error.ts";
 import { BackupError } from "./backup.ts";

@@ -3,10 +3,10 @@
  * the old cluster is taken out. As in 3.5, an empty entry is left where one was: 3.4 closes the gaps, whereby the database's index runs
  * ahead of the log and the first writes after the restart are lost.
  */
-import { InternalRaftRequest } from "../../../ground/proto/gen/internalpb.ts";
-import { Entry, EntryType } from "../../../ground/proto/gen/raftpb.ts";
-import { Request } from "../../../ground/proto/gen/v2pb.ts";
-import { WireError } from "../../../ground/proto/wire.ts";
+import { InternalRaftRequest } from "../../../base/proto/gen/internalpb.ts";
+import { Entry, EntryType } from "../../../base/proto/gen/raftpb.ts";
+import { Request } from "../../../base/proto/gen/v2pb.ts";
+import { WireError } from "../../../base/proto/wire.ts";
 
 const MEMBER_ATTRIBUTES = /\/0\/members\/[0-9a-fA-F]{1,16}\/attributes/;
 

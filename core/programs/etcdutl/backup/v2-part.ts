@@ -12,9 +12,9 @@ import { Lessor } from "../../../etcd/lease/lessor.ts";
 import { Cluster } from "../../../etcd/membership/cluster.ts";
 import { openStore } from "../../../etcd/mvcc/store.ts";
 import { isV2Key, V2_ACTION_KEY } from "../../../etcd/mvcc/v2-range.ts";
-import { nodeClock } from "../../../ground/platform/node/clock.ts";
-import { KeyValue } from "../../../ground/proto/gen/mvccpb.ts";
-import type { Entry } from "../../../ground/proto/gen/raftpb.ts";
+import { nodeClock } from "../../../base/platform/node/clock.ts";
+import { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
+import type { Entry } from "../../../base/proto/gen/raftpb.ts";
 import { isOfCluster, requestOf } from "./log.ts";
 
 /** A write of the tree that is no event of it. */

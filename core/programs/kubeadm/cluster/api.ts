@@ -1,5 +1,5 @@
 /** kubeadm's way to the API server. In a dry run it says what it would write. */
-import { userAgentOf } from "../../../ground/platform/kubernetes-versions.ts";
+import { userAgentOf } from "../../../base/platform/kubernetes-versions.ts";
 import { KubeClient, MERGE_PATCH, pathOf, UNANSWERED } from "../../../kubernetes/client/kube-client.ts";
 import { type Access, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import { type KubeObject, RESOURCES } from "../../../kubernetes/schema/index.ts";

@@ -1,9 +1,9 @@
 /** kubeadm's dealings with etcd: whether it is healthy, a new member by way of a learner, and one less. */
 import { Client, connectPatiently } from "../../../etcd/client/index.ts";
-import { StatusError } from "../../../ground/proto/errors.ts";
-import { ClusterService, MaintenanceService, type Member } from "../../../ground/proto/gen/etcdserverpb.ts";
-import { TlsDialer } from "../../../ground/tls/tls-dial.ts";
-import { noTls } from "../../../ground/tls/tls-info.ts";
+import { StatusError } from "../../../base/proto/errors.ts";
+import { ClusterService, MaintenanceService, type Member } from "../../../base/proto/gen/etcdserverpb.ts";
+import { TlsDialer } from "../../../base/tls/tls-dial.ts";
+import { noTls } from "../../../base/tls/tls-info.ts";
 import { type ClusterConfiguration, durationMs, type Plan } from "../configuration.ts";
 import { manifestOf, manifestPath } from "../files/manifests.ts";
 import { patched } from "../files/patches.ts";

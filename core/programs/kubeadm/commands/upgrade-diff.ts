@@ -1,6 +1,6 @@
 /** `kubeadm upgrade diff`: how an upgrade would change this host's manifests, which shows the manual edits that it would drop. */
 import { Readable } from "node:stream";
-import { kubernetesMinor } from "../../../ground/platform/kubernetes-versions.ts";
+import { kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { Api } from "../cluster/api.ts";
 import { COMPONENTS, manifestOf, manifestPath } from "../files/manifests.ts";
 import { KubeadmError } from "../machine.ts";

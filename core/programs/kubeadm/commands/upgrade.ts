@@ -1,5 +1,5 @@
 /** `kubeadm upgrade`: what there is to upgrade to, the first control plane, and every other node. */
-import { compareReleases, KUBERNETES_RELEASES, kubernetesMinor } from "../../../ground/platform/kubernetes-versions.ts";
+import { compareReleases, KUBERNETES_RELEASES, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { isReady } from "../../../kubernetes/server/conditions.ts";
 import { textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { Command } from "../../cobra/command.ts";

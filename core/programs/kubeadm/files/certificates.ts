@@ -1,8 +1,8 @@
 /** The certificates and kubeconfigs of a control plane: which there are, and how each is made, or kept where it is there and fits. */
 import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
-import { Authority, type CertificateRequest, newPrivateKey, newRsaKey, type PrivateKey } from "../../../ground/tls/authority.ts";
-import type { Subject } from "../../../ground/tls/requests.ts";
+import { Authority, type CertificateRequest, newPrivateKey, newRsaKey, type PrivateKey } from "../../../base/tls/authority.ts";
+import type { Subject } from "../../../base/tls/requests.ts";
 import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import {
   CLUSTER_ADMINS,

@@ -1,6 +1,6 @@
 /** `--patches`: files named `target[suffix][+type].yaml`, applied in the order of their names to what kubeadm writes. */
 import { parse, parseAllDocuments } from "yaml";
-import { yamlValue } from "../../../ground/platform/yaml-value.ts";
+import { yamlValue } from "../../../base/platform/yaml-value.ts";
 import { jsonMerge, jsonPatch, strategicMerge } from "../../../kubernetes/schema/index.ts";
 import { type JsonMap, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";

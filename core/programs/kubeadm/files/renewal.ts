@@ -1,8 +1,8 @@
 /** Certificates that are there (cmd/kubeadm/app/phases/certs/renewal): when they end, and new ones with the same names. */
 import { X509Certificate } from "node:crypto";
-import { partsOf } from "../../../ground/tls/certificate-parts.ts";
-import { PURPOSE } from "../../../ground/tls/extensions.ts";
-import { subjectOf } from "../../../ground/tls/requests.ts";
+import { partsOf } from "../../../base/tls/certificate-parts.ts";
+import { PURPOSE } from "../../../base/tls/extensions.ts";
+import { subjectOf } from "../../../base/tls/requests.ts";
 import type { ClusterConfiguration } from "../configuration.ts";
 import type { Machine } from "../machine.ts";
 import { authorityOf, CERTIFICATES, isEtcds, issue, KUBECONFIGS, kubeconfigPath } from "./certificates.ts";

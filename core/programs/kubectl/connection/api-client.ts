@@ -13,8 +13,8 @@ import { ConnectionError, KubectlError, type Status, statusOf, StatusError } fro
 import { isObject, type Json } from "../objects/json.ts";
 import { klogLine } from "./klog.ts";
 import type { Target } from "./target.ts";
-import { dialWords } from "../../../ground/tls/dial-words.ts";
-import { HttpsAgent } from "../../../ground/tls/https-agent.ts";
+import { dialWords } from "../../../base/tls/dial-words.ts";
+import { HttpsAgent } from "../../../base/tls/https-agent.ts";
 import { hostTime } from "../../host-time.ts";
 import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
 

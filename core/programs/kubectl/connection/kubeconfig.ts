@@ -8,10 +8,10 @@ import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
 import { byText, isObject, type Json, textAt } from "../objects/json.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
-import { goWords, unreadWords } from "../../../ground/platform/system-words.ts";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
+import { goWords, unreadWords } from "../../../base/platform/system-words.ts";
 import { whyAbsent } from "../../why-absent.ts";
-import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 
 export interface Named {
   readonly name: string;

@@ -6,8 +6,8 @@ import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
 import { type Json, textOf } from "../objects/json.ts";
 import type { Kubeconfig, Named } from "./kubeconfig.ts";
-import { readFileSync } from "../../../ground/platform/rights/fs.ts";
-import { unreadWords } from "../../../ground/platform/system-words.ts";
+import { readFileSync } from "../../../base/platform/permissions/fs.ts";
+import { unreadWords } from "../../../base/platform/system-words.ts";
 
 export interface Target {
   /** without a slash at the end */

@@ -1,8 +1,8 @@
 /** A request for a certificate: what somebody reads before approving it. */
-import { readDer } from "../../../ground/tls/der.ts";
-import { attributeName, readName } from "../../../ground/tls/distinguished-name.ts";
-import { EXTENSION } from "../../../ground/tls/extensions.ts";
-import type { ReadRequest } from "../../../ground/tls/signed.ts";
+import { readDer } from "../../../base/tls/der.ts";
+import { attributeName, readName } from "../../../base/tls/distinguished-name.ts";
+import { EXTENSION } from "../../../base/tls/extensions.ts";
+import type { ReadRequest } from "../../../base/tls/signed.ts";
 import { humanDuration } from "../../../kubernetes/schema/durations.ts";
 import { requestIn, requestState } from "../../../kubernetes/server/signing-requests.ts";
 import { textAt } from "../objects/json.ts";

@@ -1,9 +1,9 @@
 /** Files of a host, for a program that follows links as the machine does and asks for no rights of the host. */
 import { basename, join, posix, resolve } from "node:path";
 import { parse } from "yaml";
-import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from "../../../ground/platform/rights/fs.ts";
+import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from "../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../program.ts";
-import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 
 /** The line is for our kubectl. */
 export class NotHandedOver extends Error {

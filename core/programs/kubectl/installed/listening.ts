@@ -1,5 +1,5 @@
 /** `port-forward` and `proxy` listen where their host is, and never on a network of the machine. */
-import type { Address } from "../../../ground/platform/address-book.ts";
+import type { Address } from "../../../base/platform/address-book.ts";
 import type { ProgramIo } from "../../program.ts";
 import { NotHandedOver } from "./files.ts";
 

@@ -1,14 +1,14 @@
 /** Manifests as `-f` names them: files, folders, stdin; YAML or JSON, several documents, lists taken apart. */
 import { join } from "node:path/posix";
 import { type Document, parseAllDocuments } from "yaml";
-import { addAll } from "../../../ground/platform/long-lists.ts";
+import { addAll } from "../../../base/platform/long-lists.ts";
 import { KubectlError } from "../failures.ts";
 import type { Session } from "../session.ts";
 import { isObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
-import { readdirSync, statSync } from "../../../ground/platform/rights/fs.ts";
+import { readdirSync, statSync } from "../../../base/platform/permissions/fs.ts";
 import type { ProgramOutput } from "../../program.ts";
-import { goError } from "../../../ground/platform/system-words.ts";
-import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
+import { goError } from "../../../base/platform/system-words.ts";
+import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
 import { KUBERNETES_YAML, objectValue } from "../../../kubernetes/server/yaml-object.ts";
 

@@ -12,7 +12,7 @@ import { deletedText, untilGone } from "./delete.ts";
 import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { recorded, saved } from "./last-applied.ts";
 import { change, create, patch, type PatchKind, validationOf, writeQuery } from "./write.ts";
-import { decodeYaml } from "../../../ground/platform/decode-yaml.ts";
+import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { parseObjectYaml } from "../../../kubernetes/server/yaml-object.ts";
 
 const scale: KubectlCommand = {

@@ -1,6 +1,6 @@
 /** `kubectl edit`: an object goes to the editor and back, until the server takes it. */
 import { goJson } from "../../../kubernetes/schema/go-text.ts";
-import { existsSync, readFileSync, rmSync, writeFileSync } from "../../../ground/platform/rights/fs.ts";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { objectName } from "../connection/discovery.ts";
 import { KubectlError, StatusError, throwAll } from "../failures.ts";

@@ -1,5 +1,5 @@
 /** `kubectl get`: tables that the server prints, objects in any other form, and both as they change. */
-import { addAll } from "../../../ground/platform/long-lists.ts";
+import { addAll } from "../../../base/platform/long-lists.ts";
 import { parseQuantity } from "../../../kubernetes/schema/quantity.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { type Mapping, objectName, pathOf } from "../connection/discovery.ts";

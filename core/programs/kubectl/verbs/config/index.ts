@@ -1,6 +1,6 @@
 /** `kubectl config`, and those of its commands that change the kubeconfig. */
 import { posix } from "node:path";
-import { existsSync } from "../../../../ground/platform/rights/fs.ts";
+import { existsSync } from "../../../../base/platform/permissions/fs.ts";
 import { flag, type KubectlCommand } from "../../command.ts";
 import { FILE_FIELDS, type Section } from "../../connection/kubeconfig.ts";
 import { KubectlError } from "../../failures.ts";

@@ -2,8 +2,8 @@
 import { goJson } from "../../../../kubernetes/schema/go-text.ts";
 import { isUtf8 } from "node:buffer";
 import { basename, join } from "node:path/posix";
-import { readdirSync, statSync } from "../../../../ground/platform/rights/fs.ts";
-import { checkPair, TlsError } from "../../../../ground/tls/tls-info.ts";
+import { readdirSync, statSync } from "../../../../base/platform/permissions/fs.ts";
+import { checkPair, TlsError } from "../../../../base/tls/tls-info.ts";
 import { flag, type KubectlCommand } from "../../command.ts";
 import { KubectlError } from "../../failures.ts";
 import { filled, type Json } from "../../objects/json.ts";

@@ -1,0 +1,119 @@
+/** The command line of `quorum-lab lab`. */
+import { LAB_TEMPLATES, type LabShape, settledShape, shapeProblem, usualEtcd } from "../contract/labs.ts";
+
+export type LabRequest =
+  | { readonly verb: "list" }
+  | { readonly verb: "create"; readonly name: string; readonly shape: LabShape }
+  | { readonly verb: "clone" | "rename"; readonly lab: string; readonly name: string }
+  | { readonly verb: "delete"; readonly lab: string; readonly confirm: string | undefined }
+  | { readonly verb: "save"; readonly lab: string; readonly file: string | undefined }
+  | { readonly verb: "open"; readonly file: string; readonly name: string };
+
+export interface LabArguments {
+  readonly command: "lab";
+  /** undefined: the one in the user's data directory */
+  readonly library: string | undefined;
+  readonly json: boolean;
+  readonly request: LabRequest;
+}
+
+export const LAB_USAGE = `  quorum-lab lab list [--json]
+      the labs of your library; --labs DIR takes another folder for the library, with start and sh too
+  quorum-lab lab create NAME [--template ${LAB_TEMPLATES.map((one) => one.id).join("|")}]
+             [--members N] [--learners N] [--spare N] [--tls] [--auth] [--flags 3.6|3.4] [--kubernetes] [--flavour systemd|kubeadm]
+             [--compatible-with 3.7|3.6]
+      a new lab; start it with quorum-lab --lab NAME
+  quorum-lab lab clone NAME NEW-NAME, lab rename NAME NEW-NAME, lab delete NAME [--confirm NAME]
+      of labs that are not open; delete asks for the name
+  quorum-lab lab save NAME [FILE], lab open FILE [NAME]
+      a lab as one file, and a lab from such a file
+`;
+
+const text = { type: "string" } as const;
+const plain = { type: "boolean" } as const;
+export const LAB_OPTIONS = {
+  labs: text,
+  template: text,
+  learners: text,
+  spare: text,
+  flags: text,
+  flavour: text,
+  "compatible-with": text,
+  confirm: text,
+  tls: plain,
+  auth: plain,
+  kubernetes: plain,
+} as const;
+
+type Values = { readonly [K in keyof typeof LAB_OPTIONS]?: (typeof LAB_OPTIONS)[K] extends typeof text ? string : boolean } & {
+  readonly members?: string;
+  readonly json?: boolean;
+};
+
+interface Checks {
+  /** throws a usage error */
+  readonly fail: (message: string) => never;
+  /** a whole number of an option */
+  readonly count: (name: string, given: string | undefined, initial: number, min: number, max: number) => number;
+}
+
+export function labArguments(words: readonly string[], values: Values, checks: Checks): LabArguments {
+  const { fail } = checks;
+  const [verb = "list", ...rest] = words;
+  const take = (least: number, most: number, what: string): readonly string[] =>
+    rest.length >= least && rest.length <= most ? rest : fail(`lab ${verb} takes ${what}`);
+  const request = (): LabRequest => {
+    switch (verb) {
+      case "list":
+        take(0, 0, "no names");
+        return { verb };
+      case "create":
+        return { verb, name: take(1, 1, "a name")[0]!, shape: shapeOf(values, checks) };
+      case "clone":
+      case "rename": {
+        const [lab = "", name = ""] = take(2, 2, "the name of a lab, and a new one");
+        return { verb, lab, name };
+      }
+      case "delete":
+        return { verb, lab: take(1, 1, "the name of a lab")[0]!, confirm: values.confirm };
+      case "save": {
+        const [lab = "", file] = take(1, 2, "the name of a lab, and a file or none");
+        return { verb, lab, file };
+      }
+      case "open": {
+        const [file = "", name = ""] = take(1, 2, "a file, and a name or none");
+        return { verb, file, name };
+      }
+      default:
+        return fail("lab takes one of list, create, clone, rename, delete, save, open");
+    }
+  };
+  return { command: "lab", library: values.labs, json: values.json === true, request: request() };
+}
+
+function shapeOf(values: Values, { fail, count }: Checks): LabShape {
+  const wanted = values.template ?? LAB_TEMPLATES[0]!.id;
+  const template = LAB_TEMPLATES.find((one) => one.id === wanted);
+  if (template === undefined) return fail(`--template is one of ${LAB_TEMPLATES.map((one) => one.id).join(", ")}`);
+  const { shape } = template;
+  const style = values.flags ?? shape.flags;
+  if (style !== "3.6" && style !== "3.4") return fail("--flags is 3.6 or 3.4");
+  const flavour = values.flavour ?? shape.flavour;
+  if (flavour !== "systemd" && flavour !== "kubeadm") return fail("--flavour is systemd or kubeadm");
+  const etcd = values["compatible-with"] ?? usualEtcd(flavour);
+  if (etcd !== "3.7" && etcd !== "3.6") return fail("--compatible-with is 3.7 or 3.6");
+  const made = settledShape({
+    ...shape,
+    voters: count("members", values.members, shape.voters, 0, 9),
+    learners: count("learners", values.learners, shape.learners, 0, 2),
+    spare: count("spare", values.spare, shape.spare, 0, 9),
+    tls: shape.tls || values.tls === true,
+    auth: shape.auth || values.auth === true,
+    etcd,
+    flags: style,
+    flavour,
+    kubernetes: shape.kubernetes || values.kubernetes === true,
+  });
+  const problem = shapeProblem(made);
+  return problem === "" ? made : fail(problem);
+}

@@ -1,0 +1,240 @@
+/** quorum-lab drill: drills without a window. */
+import { randomInt } from "node:crypto";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir, userInfo } from "node:os";
+import { extname, join } from "node:path";
+import {
+  best,
+  DrillFormatError,
+  DrillLibrary,
+  DrillRun,
+  type DrillRunOptions,
+  DrillSetupError,
+  keepAttempt,
+  overview,
+  problemLine,
+  ProgressError,
+  readProgress,
+  readRecords,
+  type Report,
+  SOLUTION_NAME,
+  solutionOf,
+  taskText,
+  toHtml,
+  toMarkdown,
+} from "../drills/index.ts";
+import { spawnNodeMember } from "../lab/index.ts";
+import { decodeText } from "../base/platform/decode-text.ts";
+import { nodeClock } from "../base/platform/node/clock.ts";
+import { withInstalledPrograms } from "../userland/programs.ts";
+import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
+import { TerminalSession } from "../userland/terminal-session.ts";
+import type { DrillArguments } from "./arguments.ts";
+import { drillsFolder, drillsRecord, etcdProgram } from "./folders.ts";
+
+export const SEEDS = 1_000_000;
+
+/** @returns 0, or 1 where a drill was not passed or a folder is not as it should be */
+export function runDrill(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
+  return inWords(() => perform(args, version, signal));
+}
+
+/** What goes wrong with drills is said in a line, and the exit code is 1. */
+export async function inWords(action: () => Promise<number> | number): Promise<number> {
+  try {
+    return await action();
+  } catch (error) {
+    if (!(error instanceof DrillFormatError || error instanceof DrillSetupError || error instanceof ProgressError || error instanceof RangeError)) throw error;
+    process.stderr.write(`${error.message}\n`);
+    return 1;
+  }
+}
+
+function perform(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> | number {
+  const library = new DrillLibrary(args.library ?? drillsFolder());
+  switch (args.verb) {
+    case "list":
+      return list(library, args.json);
+    case "lint":
+      return lint(library, args.names);
+    case "show": {
+      const drill = library.read(args.names[0]!, args.seed ?? 1);
+      process.stdout.write(
+        `${drill.title}\nlevel ${drill.level}, about ${drill.minutes} minutes, ${drill.hosts} ${drill.flavour} ${drill.hosts === 1 ? "host" : "hosts"}\n\n${drill.why}\n\n${drill.task}\n\n${drill.checks.map((check) => `[ ] ${check.name}\n`).join("")}`,
+      );
+      return 0;
+    }
+    case "progress":
+      process.stdout.write(args.json ? `${JSON.stringify(progress(), null, 1)}\n` : overview([progress()], library.names(), "markdown"));
+      return 0;
+    case "overview":
+      return writeOverview(library, args);
+    case "run":
+      return run(library, args, version, signal);
+  }
+}
+
+const progress = () => readProgress(drillsRecord(), userInfo().username);
+
+function list(library: DrillLibrary, json: boolean): number {
+  const known = progress();
+  const { drills, invalid } = library.readAll();
+  for (const { name, problem } of invalid) process.stderr.write(`${name} is not listed, because it is invalid:\n${problem}\n`);
+  // the list is incomplete
+  const code = invalid.length === 0 ? 0 : 1;
+  drills.sort((a, b) => a.level - b.level || a.minutes - b.minutes || (a.name < b.name ? -1 : 1));
+  if (json) {
+    process.stdout.write(
+      `${JSON.stringify(
+        drills.map(({ name, title, level, minutes, flavour, hosts, solutions }) => ({
+          name,
+          title,
+          level,
+          minutes,
+          flavour,
+          hosts,
+          solutions: solutions.map((one) => one.name),
+          best: best(known, name) ?? null,
+        })),
+        null,
+        1,
+      )}\n`,
+    );
+    return code;
+  }
+  const width = Math.max(...drills.map((drill) => drill.name.length), 4);
+  for (const drill of drills) {
+    const top = best(known, drill.name);
+    process.stdout.write(
+      `${drill.name.padEnd(width)}  level ${drill.level}  ${String(drill.minutes).padStart(3)} min  ${drill.flavour.padEnd(7)}  ${drill.title}${top === undefined ? "" : ` (${top.passed ? "passed" : "open"}, ${top.points} points)`}\n`,
+    );
+  }
+  return code;
+}
+
+function lint(library: DrillLibrary, names: readonly string[]): number {
+  let count = 0;
+  const all = names.length > 0 ? names : library.names();
+  for (const name of all) {
+    for (const problem of library.lint(name)) {
+      count++;
+      process.stdout.write(`${problemLine(name, problem)}\n`);
+    }
+  }
+  const sound = all.length === 1 ? "1 drill is" : `${all.length} drills are`;
+  process.stdout.write(count === 0 ? `${sound} as the format says\n` : `${count} ${count === 1 ? "problem" : "problems"}\n`);
+  return count === 0 ? 0 : 1;
+}
+
+function writeOverview(library: DrillLibrary, args: DrillArguments): number {
+  const text = overview(args.names.flatMap(readRecords), library.names(), args.json ? "json" : formatOf(args.report ?? ""));
+  if (args.report === undefined) process.stdout.write(text);
+  else writeFileSync(args.report, text);
+  return 0;
+}
+
+function formatOf(file: string): "markdown" | "csv" | "html" | "json" {
+  const extension = extname(file).toLowerCase();
+  return extension === ".csv" ? "csv" : extension === ".json" ? "json" : /^\.html?$/.test(extension) ? "html" : "markdown";
+}
+
+async function run(library: DrillLibrary, args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
+  const name = args.names[0]!;
+  const seed = args.seed ?? randomInt(1, SEEDS);
+  // what cannot be read is told before a lab is made
+  const sample = library.read(name, seed);
+  if (!args.json) process.stdout.write(`${sample.title}: the lab is being made ready (seed ${seed})\n`);
+  return withDrill({ library, name, seed, version }, signal, async (drill) => {
+    const report = args.solution === undefined && process.stdin.isTTY === true ? await byHand(drill, signal) : await byScript(drill, args, signal);
+    if (report === undefined) return 130;
+    if (args.solution === undefined) keepAttempt(drillsRecord(), userInfo().username, report);
+    if (args.report !== undefined) writeFileSync(args.report, page(report, args.report));
+    process.stdout.write(args.json ? `${JSON.stringify(report)}\n` : `\n${toMarkdown(report)}`);
+    return report.passed ? 0 : 1;
+  });
+}
+
+/** On a lab of its own, which is gone afterwards. */
+export async function withDrill<T>(
+  which: Pick<DrillRunOptions, "library" | "name" | "seed" | "version" | "exam">,
+  signal: AbortSignal,
+  use: (drill: DrillRun) => Promise<T>,
+): Promise<T> {
+  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
+  let drill: DrillRun | undefined;
+  try {
+    drill = await DrillRun.prepare(
+      { ...which, folder, clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram(), programs: withInstalledPrograms() },
+      signal,
+    );
+    return await use(drill);
+  } finally {
+    await drill?.close();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function page(report: Report, file: string): string {
+  const format = formatOf(file);
+  return format === "html" ? toHtml(report) : format === "json" ? `${JSON.stringify(report, null, 1)}\n` : toMarkdown(report);
+}
+
+/** A solution of the drill by its name, a file, or standard input. */
+export async function byScript(drill: DrillRun, args: Pick<DrillArguments, "solution" | "json">, signal: AbortSignal): Promise<Report | undefined> {
+  const { solution } = args;
+  const known = solution !== undefined && SOLUTION_NAME.test(solution);
+  const script = known
+    ? solutionOf(drill.drill, solution).script
+    : decodeText(readFileSync(solution === undefined || solution === "-" ? 0 : solution)).replaceAll("\r\n", "\n");
+  const quiet = new CapturingTerminal();
+  const terminal: ShellTerminal = args.json
+    ? quiet
+    : { isTerminal: false, columns: 80, input: quiet.input, out: (data) => void process.stdout.write(data), err: (data) => void process.stderr.write(data) };
+  await drill.solve(script, terminal, signal);
+  if (!signal.aborted) return drill.finish(solution ?? "");
+  // how far it came is all that there is to tell
+  process.stderr.write(Buffer.concat([quiet.stdout, quiet.stderr]));
+  return undefined;
+}
+
+/** This terminal becomes the shell of the drill's host until `drill finish` or the end of the shell. */
+export async function byHand(drill: DrillRun, signal: AbortSignal): Promise<Report | undefined> {
+  const { stdin, stdout } = process;
+  stdout.write(
+    `\n${taskText(drill)}\n${drill.isExam ? "drill finish hands the task in" : "drill check, drill hint and drill finish are commands of this shell"}; drill alone shows the task again.\n\n`,
+  );
+  const world = drill.lab.world;
+  await new Promise<void>((resolve) => {
+    const session = new TerminalSession({
+      world,
+      host: world.host(drill.drill.host)!,
+      columns: stdout.columns,
+      rows: stdout.rows,
+      onOutput: (data) => {
+        stdout.write(data);
+        if (drill.state === "over") end();
+      },
+      onEnd: () => {
+        end();
+      },
+    });
+    const onData = (data: Buffer): void => session.write(data.toString("utf8"));
+    const onResize = (): void => session.resize(stdout.columns, stdout.rows);
+    const end = (): void => {
+      stdin.off("data", onData);
+      stdout.off("resize", onResize);
+      stdin.setRawMode(false);
+      stdin.pause();
+      void session.close().then(resolve);
+    };
+    stdin.setRawMode(true);
+    stdin.on("data", onData);
+    stdout.on("resize", onResize);
+    signal.addEventListener("abort", end, { once: true });
+    // the clock of an exam may end it while nothing is typed
+    drill.onChange(() => void (drill.isEnding && drill.isExam && end()));
+    session.start();
+  });
+  if (signal.aborted) return undefined;
+  return drill.finish();
+}

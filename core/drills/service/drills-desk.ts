@@ -1,0 +1,249 @@
+/**
+ * Drills for the windows of a desk: the catalogue, one drill at a time on a lab of its own, its debrief, the learner's record.
+ * A window learns of changes by asking with the version that it has; it is answered when there is another.
+ */
+import { CommandError } from "../../contract/host.ts";
+import type { DrillCommands, DrillFile } from "../../contract/drills.ts";
+import type { DrillsDoor, DrillsHost, Lab } from "../../lab/index.ts";
+import type { DrillLibrary } from "../format/library.ts";
+import { overview } from "../overview.ts";
+import { parseProgress, type Progress, ProgressError, readProgress } from "../progress.ts";
+import { toHtml, toMarkdown } from "../run/debrief.ts";
+import { type DrillLabOptions, DrillSeat, type Prepare } from "./seat.ts";
+import { brokenSummary, summaryOf } from "./views.ts";
+import { Exam } from "../exam/exam.ts";
+
+export interface DrillsDeskOptions {
+  readonly library: DrillLibrary;
+  readonly lab: DrillLabOptions;
+  /** the learner's record */
+  readonly record: { readonly file: string; readonly learner: string };
+  readonly prepare: Prepare;
+  /** a seed, 1 or more */
+  readonly drawSeed: () => number;
+}
+
+/** How long a window's question waits for a change; windows give up on an answer after 30 s. */
+const WAIT_MS = 10_000;
+const TYPES = { markdown: "text/markdown", html: "text/html", json: "application/json", csv: "text/csv" } as const;
+const ENDINGS = { markdown: "md", html: "html", json: "json", csv: "csv" } as const;
+
+type Args<K extends keyof DrillCommands> = DrillCommands[K]["args"];
+type Reply<K extends keyof DrillCommands> = DrillCommands[K]["reply"];
+
+export class DrillsDesk implements DrillsHost {
+  private seat: DrillSeat | undefined;
+  private exam: Exam | undefined;
+  private count = 0;
+  private version = 1;
+  /** the drill as it was told with this version, to tell only what is new */
+  private told = "[null,null]";
+  private readonly waiting = new Set<() => void>();
+  /** starts and ends, one after the other */
+  private queue: Promise<unknown> = Promise.resolve();
+
+  constructor(
+    private readonly options: DrillsDeskOptions,
+    private readonly door: DrillsDoor,
+  ) {}
+
+  async execute(name: keyof DrillCommands, args: unknown): Promise<unknown> {
+    switch (name) {
+      case "drills.list":
+        return this.list();
+      case "drills.overview":
+        return this.overview(args as Args<"drills.overview">);
+      case "drill.now":
+        return this.now((args as Args<"drill.now">).after);
+      case "drill.start": {
+        const { name: drill, seed } = args as Args<"drill.start">;
+        return this.inTurn(() => {
+          if (this.seat !== undefined) throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
+          return Promise.resolve(this.begin(drill, seed));
+        });
+      }
+      case "drill.hint": {
+        const hint = this.exam === undefined ? (this.openRun.hint() ?? null) : null;
+        this.changed();
+        return { hint } satisfies Reply<"drill.hint">;
+      }
+      case "drill.check":
+        await this.openRun.check();
+        return null;
+      case "drill.finish": {
+        // the seat hears of it, and of how it comes out
+        this.openRun.finish().catch(() => undefined);
+        return null;
+      }
+      case "drill.leave":
+        return this.inTurn(async () => {
+          await this.leave();
+          return null;
+        });
+      case "drill.again": {
+        const { seed } = args as Args<"drill.again">;
+        return this.inTurn(async () => {
+          const { name: again } = this.present.view;
+          await this.leave();
+          return this.begin(again, seed);
+        });
+      }
+      case "drill.exam":
+        return this.inTurn(() => Promise.resolve(this.drawExam(args as Args<"drill.exam">)));
+      case "drill.exam.end":
+        return this.inTurn(async () => {
+          if (this.exam === undefined) return null;
+          const wasOver = this.exam.isOver;
+          await this.leave();
+          if (wasOver) this.exam = undefined;
+          else this.exam.handIn();
+          this.changed();
+          return null;
+        });
+      case "drill.export":
+        return this.export((args as Args<"drill.export">).format);
+    }
+  }
+
+  labOf(id: string): Lab | undefined {
+    return this.seat?.id === id ? this.seat.run?.lab : undefined;
+  }
+
+  async close(): Promise<void> {
+    await this.queue.catch(() => undefined);
+    await this.leave();
+    this.wake();
+  }
+
+  private get present(): DrillSeat {
+    if (this.seat === undefined) throw new CommandError("no-drill", "no drill runs");
+    return this.seat;
+  }
+
+  /** @throws CommandError "no-drill" */
+  private get openRun(): NonNullable<DrillSeat["run"]> {
+    const { run, view } = this.present;
+    if (run === undefined || view.phase !== "open")
+      throw new CommandError("no-drill", view.phase === "set-up" ? "the drill is not ready yet" : "the drill is over");
+    return run;
+  }
+
+  private drawExam(wish: Args<"drill.exam">): null {
+    if (this.seat !== undefined) throw new CommandError("drill-running", `the drill ${this.seat.view.title} is not left yet`);
+    if (this.exam?.isOver === false) throw new CommandError("drill-running", "an exam is not handed in yet");
+    try {
+      this.exam = new Exam(this.options.library.readAll().drills, { ...wish, seed: wish.seed || this.options.drawSeed() });
+    } catch (error) {
+      throw error instanceof RangeError ? new CommandError("bad-argument", error.message, { cause: error }) : error;
+    }
+    this.changed();
+    return null;
+  }
+
+  private begin(name: string, seed: number): Reply<"drill.start"> {
+    const { library, lab, record, prepare, drawSeed } = this.options;
+    if (!library.names().includes(name)) throw new CommandError("unknown-drill", `no drill is called ${name}`);
+    if (this.exam?.isOver === true) this.exam = undefined;
+    const task = this.exam?.waiting(name);
+    if (this.exam !== undefined && task === undefined)
+      throw new CommandError("drill-running", `an exam is not handed in yet, and ${name} is none of its open tasks`);
+    const id = `drill~${++this.count}`;
+    this.seat = new DrillSeat({
+      id,
+      name,
+      seed: task?.seed ?? (seed === 0 ? drawSeed() : seed),
+      exam: this.exam,
+      library,
+      lab,
+      otherBlocks: this.door.takenBlocks(),
+      prepare,
+      record,
+      onChange: () => this.changed(),
+    });
+    this.changed();
+    return { id };
+  }
+
+  private async leave(): Promise<void> {
+    const { seat } = this;
+    if (seat === undefined) return;
+    this.door.vacate(seat.id);
+    await seat.close();
+    this.seat = undefined;
+    this.changed();
+  }
+
+  private list(): Reply<"drills.list"> {
+    const { library } = this.options;
+    const progress = this.progress();
+    const { drills: valid, invalid } = library.readAll();
+    const drills = [...valid.map((drill) => summaryOf(drill, progress)), ...invalid.map(({ name, problem }) => brokenSummary(name, problem))];
+    drills.sort((a, b) => a.level - b.level || a.minutes - b.minutes || (a.name < b.name ? -1 : 1));
+    return { drills, learner: progress.learner };
+  }
+
+  private progress(): Progress {
+    const { file, learner } = this.options.record;
+    try {
+      return readProgress(file, learner);
+    } catch (error) {
+      if (error instanceof ProgressError) throw new CommandError("failed", error.message, { cause: error });
+      throw error;
+    }
+  }
+
+  private overview({ format, records }: Args<"drills.overview">): DrillFile {
+    const mine = this.progress();
+    const all: Progress[] = mine.attempts.length > 0 ? [mine] : [];
+    for (const [at, text] of records.entries()) {
+      try {
+        all.push(parseProgress(text, `record ${at + 1}`));
+      } catch (error) {
+        if (error instanceof ProgressError) throw new CommandError("failed", error.message, { cause: error });
+        throw error;
+      }
+    }
+    const text = overview(all, this.options.library.names(), format);
+    return { name: `drills-overview.${ENDINGS[format]}`, type: TYPES[format], text };
+  }
+
+  private export(format: Args<"drill.export">["format"]): DrillFile {
+    const { report } = this.present;
+    if (report === undefined) throw new CommandError("no-drill", "the drill is not over yet");
+    const text = format === "html" ? toHtml(report) : format === "json" ? `${JSON.stringify(report, null, 1)}\n` : toMarkdown(report);
+    return { name: `${report.drill}-seed-${report.seed}.${ENDINGS[format]}`, type: TYPES[format], text };
+  }
+
+  private async now(after: number): Promise<Reply<"drill.now">> {
+    if (after === this.version) {
+      await new Promise<void>((resolve) => {
+        const done = (): void => {
+          timer.cancel();
+          this.waiting.delete(done);
+          resolve();
+        };
+        const timer = this.options.lab.clock.after(WAIT_MS, done);
+        this.waiting.add(done);
+      });
+    }
+    return { version: this.version, drill: this.seat?.view ?? null, exam: this.exam?.view ?? null };
+  }
+
+  private changed(): void {
+    const text = JSON.stringify([this.seat?.view, this.exam?.view]);
+    if (text === this.told) return;
+    this.told = text;
+    this.version++;
+    this.wake();
+  }
+
+  private wake(): void {
+    for (const done of [...this.waiting]) done();
+  }
+
+  private inTurn<T>(action: () => Promise<T>): Promise<T> {
+    const turn = this.queue.then(action, action);
+    this.queue = turn.catch(() => undefined);
+    return turn;
+  }
+}

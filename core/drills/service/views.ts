@@ -1,0 +1,100 @@
+/** What a window is told of drills, made of what the runner knows. Pure. */
+import type { DrillCheck, DrillFigures, DrillReport, DrillService, DrillSummary } from "../../contract/drills.ts";
+import { type Drill, hasKubernetesApi } from "../format/drill.ts";
+import { best, type Progress } from "../progress.ts";
+import type { DrillRun } from "../run/drill-run.ts";
+import type { Report } from "../run/report.ts";
+import type { CheckOutcome } from "../run/score.ts";
+
+/** Names of lost writes that are sent; their number is told whole. */
+const NAMES_MAX = 50;
+
+export function summaryOf(drill: Drill, progress: Progress): DrillSummary {
+  const top = best(progress, drill.name);
+  return {
+    name: drill.name,
+    title: drill.title,
+    level: drill.level,
+    minutes: drill.minutes,
+    flavour: drill.flavour,
+    topic: drill.topic,
+    examined: drill.chaos === undefined,
+    hosts: drill.hosts,
+    members: drill.members,
+    writes: drill.writes > 0,
+    checks: drill.checks.length,
+    hints: drill.hints.length,
+    why: drill.why,
+    best: top === undefined ? null : { passed: top.passed, points: top.points, seconds: top.seconds, at: top.at },
+    attempts: progress.attempts.filter((one) => one.drill === drill.name).length,
+    problem: "",
+  };
+}
+
+/** A folder that is no drill stands in the list with the reason. */
+export function brokenSummary(name: string, problem: string): DrillSummary {
+  return {
+    name,
+    title: name,
+    level: 1,
+    minutes: 0,
+    flavour: "systemd",
+    topic: "",
+    examined: false,
+    hosts: 0,
+    members: 0,
+    writes: false,
+    checks: 0,
+    hints: 0,
+    why: "",
+    best: null,
+    attempts: 0,
+    problem,
+  };
+}
+
+/** The service whose downtime is measured; null if none is. */
+export function serviceOf(drill: Drill): DrillService | null {
+  return hasKubernetesApi(drill) ? "kubernetes" : drill.writes > 0 ? "etcd" : null;
+}
+
+export function checkOf({ id, name, passed, reason, greenAt }: CheckOutcome): DrillCheck {
+  return { id, name, passed, reason, greenAt: greenAt ?? null };
+}
+
+export function figuresOf(run: Pick<DrillRun, "figures" | "availability" | "startedAt">): DrillFigures {
+  const open = run.availability.outages(run.startedAt).find((one) => one.to === undefined);
+  return { ...run.figures, downSince: open?.from ?? null };
+}
+
+/** @param notKept why the attempt is not in the learner's record */
+export function reportOf(report: Report, notKept: string): DrillReport {
+  const { rpo, rto } = report;
+  return {
+    passed: report.passed,
+    points: report.points,
+    account: report.account,
+    startedAt: report.startedAt,
+    endedAt: report.endedAt,
+    checks: report.checks.map(checkOf),
+    rpo: rpo === undefined ? null : { ...rpo, names: rpo.names.slice(0, NAMES_MAX) },
+    rto:
+      rto === undefined
+        ? null
+        : {
+            service: rto.service,
+            longestMs: rto.longestMs,
+            totalMs: rto.totalMs,
+            outages: rto.outages.map(({ from, to, error }) => ({ from, to: to ?? null, error })),
+          },
+    faults: (report.faults?.stories ?? []).map(({ text, at, foundAt, mendedAt }) => ({ text, at, foundAt: foundAt ?? null, mendedAt: mendedAt ?? null })),
+    commands: report.commands.length,
+    dangers: report.dangers.map(({ at, host, text, words, counts }) => ({ at, host, text, words, counts })),
+    hints: report.hints.length,
+    timeline: report.timeline,
+    debrief: report.debrief,
+    links: report.links,
+    wrongWays: report.wrongWays,
+    notKept,
+  };
+}

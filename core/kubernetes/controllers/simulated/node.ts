@@ -1,0 +1,120 @@
+/** The node of a host that has no kubelet: it is registered and sends heartbeats, and everything that is written of it says that it is pretended. */
+import { KUBERNETES_VERSION } from "../../../base/platform/kubernetes-versions.ts";
+import { isReady, withCondition } from "../../server/conditions.ts";
+import { type JsonMap, listAt, microTimeText } from "../../server/kube-object.ts";
+import { PRETENDED } from "../../server/pod-log.ts";
+import type { Cluster } from "../cluster.ts";
+import { NODE_LEASE_S, NODE_LEASES } from "../nodes.ts";
+
+const NAME = "kubelet";
+const HEARTBEAT_MS = 10_000;
+
+export interface Machine {
+  readonly name: string;
+  readonly address: string;
+}
+
+export class PretendedNode {
+  private beatenAt = -Infinity;
+
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly machine: Machine,
+  ) {}
+
+  /** @returns ms until it has something to do again */
+  async sync(): Promise<number> {
+    const now = this.cluster.clock.monotonic();
+    await this.register();
+    if (now - this.beatenAt >= HEARTBEAT_MS) {
+      await this.beat();
+      this.beatenAt = now;
+    }
+    return HEARTBEAT_MS - (now - this.beatenAt);
+  }
+
+  private async register(): Promise<void> {
+    const { cluster, machine } = this;
+    const node = cluster.get("nodes", "", machine.name);
+    if (node === undefined) {
+      const labels = {
+        "kubernetes.io/hostname": machine.name,
+        "kubernetes.io/os": "linux",
+        "kubernetes.io/arch": "amd64",
+        "node-role.kubernetes.io/control-plane": "",
+      };
+      await cluster.create(
+        "",
+        "nodes",
+        {
+          apiVersion: "v1",
+          kind: "Node",
+          metadata: { name: machine.name, labels, annotations: { "quorum-lab/pretended": "no kubelet and no containers run here" } },
+          spec: {},
+          status: this.status([]),
+        },
+        NAME,
+      );
+      return;
+    }
+    if (isReady(node)) return;
+    await cluster.change("", "nodes", node, "status", NAME, (found) => ({ ...found, status: this.status(listAt(found, "status.conditions")) }));
+    await cluster.tell(node, "Normal", "NodeReady", `Node ${machine.name} status is now: NodeReady`, NAME);
+  }
+
+  private status(conditions: readonly unknown[]): JsonMap {
+    const now = this.cluster.now();
+    const fine = (type: string, reason: string, message: string): JsonMap => ({ type, status: "False", reason, message, lastHeartbeatTime: now });
+    let all = withCondition(conditions, fine("MemoryPressure", "KubeletHasSufficientMemory", "kubelet has sufficient memory available"), now);
+    all = withCondition(all, fine("DiskPressure", "KubeletHasNoDiskPressure", "kubelet has no disk pressure"), now);
+    all = withCondition(all, fine("PIDPressure", "KubeletHasSufficientPID", "kubelet has sufficient PID available"), now);
+    all = withCondition(
+      all,
+      {
+        type: "Ready",
+        status: "True",
+        reason: "KubeletReady",
+        message: "a pretended kubelet is posting ready status: no container runs here",
+        lastHeartbeatTime: now,
+      },
+      now,
+    );
+    const amounts = { cpu: "2", memory: "4Gi", pods: "110", "ephemeral-storage": "20Gi" };
+    return {
+      capacity: amounts,
+      allocatable: amounts,
+      conditions: all,
+      addresses: [
+        { type: "InternalIP", address: this.machine.address },
+        { type: "Hostname", address: this.machine.name },
+      ],
+      nodeInfo: {
+        machineID: "",
+        systemUUID: "",
+        bootID: "",
+        kernelVersion: "pretended",
+        osImage: "Quorum Lab (pretended node)",
+        containerRuntimeVersion: PRETENDED,
+        kubeletVersion: KUBERNETES_VERSION,
+        kubeProxyVersion: KUBERNETES_VERSION,
+        operatingSystem: "linux",
+        architecture: "amd64",
+      },
+    };
+  }
+
+  private async beat(): Promise<void> {
+    const { cluster, machine } = this;
+    const renewTime = microTimeText(cluster.clock.now());
+    const spec = { holderIdentity: machine.name, leaseDurationSeconds: NODE_LEASE_S, renewTime };
+    const lease = cluster.get("leases", NODE_LEASES, machine.name);
+    if (lease === undefined)
+      await cluster.create(
+        "coordination.k8s.io",
+        "leases",
+        { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata: { name: machine.name, namespace: NODE_LEASES }, spec },
+        NAME,
+      );
+    else await cluster.change("coordination.k8s.io", "leases", lease, "", NAME, (found) => ({ ...found, spec }));
+  }
+}

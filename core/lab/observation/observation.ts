@@ -1,0 +1,67 @@
+/** What a lab has seen: its state with every change, the timeline, the ways of requests, members' numbers, and a recording of it all. */
+import type { Clock } from "../../base/platform/clock.ts";
+import type { MetersRecord } from "../../base/probe/records.ts";
+import { type Answers, SAMPLES_RECORDED, WAYS_RECORDED } from "../../contract/recording.ts";
+import type { LabState, TimelineEvent } from "../../contract/state.ts";
+import { MeterHistory } from "../member-page/meter-history.ts";
+import { deflateQuickly } from "../recording/deflate.ts";
+import { Recorder } from "../recording/recorder.ts";
+import { ChangeFeed } from "./change-feed.ts";
+import { RequestWays } from "./request-ways.ts";
+import { type LabNames, Timeline } from "./timeline.ts";
+
+/** What happened, for the timeline. */
+export type Note = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> & Partial<Pick<TimelineEvent, "what" | "peer">>;
+
+interface KnownHosts extends LabNames {
+  /** the term of that host's member; 0: it has none, or there is no such host */
+  termOn(host: string): number;
+}
+
+export class Observation {
+  readonly feed: ChangeFeed;
+  readonly timeline: Timeline;
+  readonly ways = new RequestWays();
+  /** the last minutes */
+  readonly recorder: Recorder;
+  private readonly meters = new Map<string, MeterHistory>();
+
+  constructor(
+    private readonly clock: Clock,
+    begin: LabState,
+    private readonly hosts: KnownHosts,
+  ) {
+    this.feed = new ChangeFeed(clock, begin);
+    this.timeline = new Timeline(1, (event) => this.feed.event(event), hosts);
+    this.recorder = new Recorder({ clock, state: () => this.feed.state, answers: () => this.answers(), deflate: deflateQuickly });
+    this.feed.record((frame) => this.recorder.take(frame));
+  }
+
+  note(event: Note): void {
+    this.timeline.add({ at: this.clock.now(), term: this.hosts.termOn(event.host), what: "", peer: "", ...event });
+  }
+
+  metersOf(host: string): MeterHistory {
+    let history = this.meters.get(host);
+    if (history === undefined) this.meters.set(host, (history = new MeterHistory()));
+    return history;
+  }
+
+  measured(host: string, record: MetersRecord): void {
+    const sample = this.metersOf(host).add(record);
+    if (sample !== undefined) this.feed.pass({ type: "meters", host, sample });
+  }
+
+  /** What windows ask for and are not told: a recording has to bring it along. */
+  private answers(): Answers {
+    return {
+      ways: this.ways.latest(WAYS_RECORDED),
+      samples: Object.fromEntries([...this.meters].map(([host, history]) => [host, history.list().slice(-SAMPLES_RECORDED)])),
+    };
+  }
+
+  close(): void {
+    this.feed.stop();
+    this.recorder.stop();
+  }
+}

@@ -1,0 +1,38 @@
+/** Tells windows and the timeline how the parts of a control plane stand, once for all that changed at one moment. */
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { Observation } from "./observation.ts";
+import { PartNotes, STEADY_MS } from "./part-notes.ts";
+
+export class ServiceNews {
+  private readonly notes = new PartNotes();
+  private soon: Timer | undefined;
+  private steady: Timer | undefined;
+  private ended = false;
+
+  constructor(
+    private readonly hosts: readonly LabHostMachine[],
+    private readonly seen: Observation,
+    private readonly clock: Clock,
+  ) {}
+
+  tellSoon(): void {
+    if (!this.ended) this.soon ??= this.clock.after(0, () => this.tell());
+  }
+
+  /** Parts that end with the lab are no news. */
+  end(): void {
+    this.ended = true;
+    this.soon?.cancel();
+    this.steady?.cancel();
+  }
+
+  private tell(): void {
+    this.soon = undefined;
+    const services = this.hosts.flatMap((host) => host.parts.views());
+    for (const note of this.notes.of(services, this.clock.monotonic())) this.seen.note(note);
+    this.steady?.cancel();
+    if (this.notes.waits) this.steady = this.clock.after(STEADY_MS, () => this.tellSoon());
+    this.seen.feed.setServices(services);
+  }
+}

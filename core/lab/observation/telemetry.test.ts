@@ -1,0 +1,348 @@
+import { describe, expect, it } from "vitest";
+import type { MessageRecord, ProbeRecord, StateRecord } from "../../base/probe/records.ts";
+import { ChangeFeed } from "./change-feed.ts";
+import type { ChangesFrame } from "../../contract/host.ts";
+import type { Change } from "../../contract/protocol.ts";
+import { type LabState, LOG_WINDOW, type MemberView, type RaftView } from "../../contract/state.ts";
+import { RequestWays } from "./request-ways.ts";
+import { Telemetry } from "./telemetry.ts";
+import { ManualClock } from "../testing/manual-clock.ts";
+import { Timeline } from "./timeline.ts";
+
+const empty: LabState = {
+  lab: { name: "t", folder: "/t", version: "0", startedAt: 0 },
+  members: [],
+  faults: [],
+  mail: { stepping: false, letters: [] },
+  logs: [],
+  timeline: [],
+  services: [],
+  terminals: [],
+};
+
+function make() {
+  const clock = new ManualClock();
+  const feed = new ChangeFeed(clock, empty);
+  const frames: ChangesFrame[] = [];
+  feed.subscribe((frame) => frames.push(frame));
+  const rafts: [string, number][] = [];
+  const progress: [string, object][] = [];
+  const telemetry = new Telemetry(
+    feed,
+    new Timeline(1, (event) => feed.event(event), {
+      hostOf: (id) => (id === "8e9e05c52164694d" ? "m1" : undefined),
+      shownOn: (host, text) => text.replace(`/labs/a/hosts/${host}`, ""),
+    }),
+    new RequestWays(),
+    { accept: () => undefined },
+    clock,
+    {
+      onHello: () => undefined,
+      onMeters: () => undefined,
+      onWatching: () => undefined,
+      onProgress: (host, numbers) => progress.push([host, numbers]),
+      onRaft: (host, raft) => rafts.push([host, raft.term]),
+    },
+  );
+  const tell = (host: string, records: ProbeRecord[], dropped = 0): void => telemetry.accept(host, { type: "records", records, dropped });
+  const changes = (): readonly Change[] => {
+    clock.advance(100);
+    return frames.splice(0).flatMap((frame) => frame.changes);
+  };
+  return { clock, feed, frames, telemetry, tell, changes, rafts, progress };
+}
+
+function message(direction: MessageRecord["direction"], at: number, more: Partial<MessageRecord> = {}): MessageRecord {
+  return {
+    kind: "message",
+    at,
+    direction,
+    type: "MsgApp",
+    from: "a1",
+    to: "a2",
+    term: 1,
+    logTerm: 1,
+    index: 5,
+    entries: 1,
+    commit: 4,
+    bytes: 100,
+    reject: false,
+    ...more,
+  };
+}
+const entry = (index: number, term = 1): ProbeRecord => ({ kind: "entry", at: index, index, term, operation: "put", key: "k", bytes: 10, request: "" });
+const state = (term: number): StateRecord => ({
+  kind: "state",
+  at: 1,
+  role: "follower",
+  term,
+  vote: "",
+  lead: "",
+  firstIndex: 1,
+  lastIndex: 1,
+  durableIndex: 0,
+  commit: 1,
+  applied: 1,
+  revision: 1,
+  compactRevision: 0,
+  electionElapsed: 0,
+  electionTimeout: 10,
+  tickMs: 100,
+  stepping: false,
+  votes: {},
+  progress: [],
+  dbSize: 0,
+  dbSizeInUse: 0,
+  fsyncMs: 0,
+  watchers: 0,
+  leases: 0,
+  keys: 0,
+  alarms: [],
+  residentBytes: 0,
+});
+
+describe("messages", () => {
+  it("become one mark when both ends have told, in either order", () => {
+    const { tell, changes } = make();
+    tell("m1", [message("sent", 10)]);
+    expect(changes()).toEqual([]);
+    tell("m2", [message("received", 12), message("received", 14, { type: "MsgVote" })]);
+    tell("m1", [message("sent", 13, { type: "MsgVote" })]);
+    const [change] = changes();
+    expect(change).toMatchObject({
+      type: "messages",
+      unsampled: 0,
+      marks: [
+        { at: 10, outcome: "delivered" },
+        { at: 13, type: "MsgVote" },
+      ],
+    });
+  });
+  it("that go the same way within moments are one mark, which covers what they carried", () => {
+    const { tell, changes, clock } = make();
+    const lost = (index: number, entries: number): MessageRecord => message("dropped", index, { index, entries });
+    tell("m1", [lost(5, 1)]);
+    clock.advance(20);
+    tell("m1", [lost(6, 2), lost(8, 1), lost(9, 0), message("dropped", 9, { to: "a3" })]);
+    clock.advance(100);
+    const marks = changes().flatMap((change) => (change.type === "messages" ? change.marks : []));
+    expect(marks.map(({ to, index, entries, bytes, like }) => [to, index, entries, bytes, like])).toEqual([
+      ["a2", 5, 1, 100, undefined],
+      ["a2", 6, 3, 300, 3],
+      ["a3", 5, 1, 100, undefined],
+    ]);
+  });
+  it("that are heartbeats come as one beat of all ways every three seconds, and one by one when they are seldom", () => {
+    const { tell, clock, frames } = make();
+    const beat = (at: number): void =>
+      tell(
+        "m1",
+        ["a2", "a3"].map((to) => message("dropped", at, { type: "MsgHeartbeat", entries: 0, index: 0, to })),
+      );
+    for (let at = 0; at < 70; at++) {
+      beat(at);
+      clock.advance(100);
+    }
+    const told = frames.splice(0).map((frame) => frame.changes);
+    expect(told.map((one) => one.map((change) => (change.type === "messages" ? change.marks.map(({ to, like }) => [to, like]) : [])))).toEqual([
+      [
+        [
+          ["a2", undefined],
+          ["a3", undefined],
+        ],
+      ],
+      [
+        [
+          ["a2", 29],
+          ["a3", 29],
+        ],
+      ],
+      [
+        [
+          ["a2", 29],
+          ["a3", 29],
+        ],
+      ],
+    ]);
+    clock.advance(400);
+    for (let at = 0; at < 3; at++) {
+      beat(at);
+      clock.advance(1000);
+    }
+    expect(frames).toHaveLength(3);
+  });
+  it("that were dropped are told at once, with the reason", () => {
+    const { tell, changes } = make();
+    tell("m1", [message("dropped", 10, { reason: "cut" })]);
+    expect(changes()[0]).toMatchObject({ marks: [{ outcome: "dropped", reason: "cut" }] });
+  });
+  it("whose end nobody saw make no mark, and are forgotten", () => {
+    const { tell, changes, clock } = make();
+    tell("m1", [message("sent", 10)]);
+    clock.advance(10_000);
+    tell("m1", [message("sent", 20, { index: 9 })]);
+    tell("m2", [message("received", 30)]);
+    expect(changes()).toEqual([]);
+  });
+  it("are sampled when there are too many, the telling ones first, and the rest is counted", () => {
+    const { tell, changes } = make();
+    const beats = (direction: MessageRecord["direction"]): MessageRecord[] =>
+      Array.from({ length: 500 }, (_, at) => message(direction, at, { type: "MsgHeartbeat", term: at, entries: 0 }));
+    tell("m1", beats("sent"));
+    tell("m2", beats("received"));
+    tell("m1", [message("dropped", 1, { type: "MsgVote" })], 3);
+    const [change] = changes();
+    if (change?.type !== "messages") throw new Error("no messages");
+    expect(change.marks.length).toBeLessThanOrEqual(48);
+    expect(change.marks[0]).toMatchObject({ type: "MsgVote" });
+    expect(change.marks.length + change.unsampled).toBe(504);
+  });
+});
+
+describe("the log", () => {
+  it("is told with what was overwritten before what came instead", () => {
+    const { tell, changes, feed } = make();
+    tell("m1", [entry(1), entry(2), entry(3), { kind: "fsync", at: 1, durationMs: 1, index: 3 }]);
+    tell("m1", [{ kind: "truncation", at: 2, fromIndex: 2, toIndex: 3 }, entry(2, 2)]);
+    expect(changes().map((change) => change.type)).toEqual(["log", "log"]);
+    const log = feed.state.logs[0]!;
+    expect(log.entries.map((one) => [one.index, one.term])).toEqual([
+      [1, 1],
+      [2, 2],
+    ]);
+    expect(log.overwritten.map((one) => one.index)).toEqual([2, 3]);
+    expect(log.durableIndex).toBe(1);
+  });
+  it("keeps its newest entries and no more", () => {
+    const { tell, changes, feed } = make();
+    tell(
+      "m1",
+      Array.from({ length: 3000 }, (_, at) => entry(at + 1)),
+    );
+    changes();
+    expect(feed.state.logs[0]!.entries).toHaveLength(LOG_WINDOW);
+    expect(feed.state.logs[0]!.entries.at(-1)!.index).toBe(3000);
+  });
+});
+
+describe("states and happenings", () => {
+  it("of several states in a batch the last is told", () => {
+    const { tell, rafts } = make();
+    tell("m1", [state(1), state(2)]);
+    expect(rafts).toEqual([["m1", 2]]);
+  });
+  it("are followed by how far the member has come meanwhile", () => {
+    const { tell, progress } = make();
+    tell("m1", [
+      { kind: "commit", at: 1, index: 7 },
+      { kind: "commit", at: 2, index: 9 },
+      { kind: "applied", at: 2, index: 8, revision: 5 },
+    ]);
+    tell("m1", [{ kind: "commit", at: 3, index: 10 }, state(2)]);
+    expect(progress).toEqual([["m1", { commit: 9, applied: 8, revision: 5 }]]);
+  });
+  it("make lines of the timeline, numbered", () => {
+    const { tell, changes } = make();
+    tell("m2", [
+      { kind: "happening", at: 5, what: "leader-elected", term: 3, text: "was elected leader" },
+      { kind: "happening", at: 6, what: "alarm-raised", term: 3, text: "raised NOSPACE" },
+    ]);
+    expect(changes()).toEqual([
+      {
+        type: "timeline",
+        events: [
+          { id: 1, at: 5, host: "m2", kind: "leader", term: 3, text: "was elected leader", tone: "good", what: "leader-elected", peer: "" },
+          { id: 2, at: 6, host: "m2", kind: "alarm", term: 3, text: "raised NOSPACE", tone: "bad", what: "alarm-raised", peer: "" },
+        ],
+      },
+    ]);
+  });
+  it("tell a new leader louder than who follows it", () => {
+    const { tell, changes } = make();
+    tell("m2", [{ kind: "happening", at: 5, what: "leader-followed", term: 3, text: "follows leader 8e9e05c52164694d" }]);
+    expect(changes()).toMatchObject([{ events: [{ kind: "election", tone: "plain" }] }]);
+  });
+  it("are told with the names that members have then, whom nobody may have later", () => {
+    const { tell, changes } = make();
+    tell("m2", [
+      { kind: "happening", at: 5, what: "leader-lost", term: 3, text: "lost leader 8e9e05c52164694d, asks 91bc3c398fb3c146", peer: "8e9e05c52164694d" },
+    ]);
+    expect(changes()).toMatchObject([{ events: [{ text: "lost leader m1, asks 91bc3c398fb3c146", peer: "8e9e05c52164694d" }] }]);
+  });
+  it("name files as their host does: a recording goes to other people", () => {
+    const { tell, changes } = make();
+    tell("m2", [{ kind: "happening", at: 5, what: "failed", term: 3, text: "wal: fdatasync /labs/a/hosts/m2/var/lib/etcd/0.wal" }]);
+    expect(changes()).toMatchObject([{ events: [{ text: "wal: fdatasync /var/lib/etcd/0.wal" }] }]);
+  });
+});
+
+describe("the feed", () => {
+  it("gathers what happens within a frame, and numbers frames without a gap", () => {
+    const { feed, frames, clock } = make();
+    feed.keysChanged(5, ["YQ=="]);
+    feed.keysChanged(6, ["Yg=="]);
+    feed.terminalOutput("t1", "a");
+    feed.terminalOutput("t1", "b");
+    expect(frames).toEqual([]);
+    clock.advance(30);
+    feed.setFaults([]);
+    clock.advance(30);
+    expect(frames.map((frame) => frame.seq)).toEqual([1, 2]);
+    expect(frames[0]!.changes).toEqual([
+      { type: "keys", revision: 6, keys: ["YQ==", "Yg=="] },
+      { type: "terminal.output", id: "t1", data: "ab" },
+    ]);
+  });
+  it("tells a member's numbers some five times a second while they go on, who it is at once, and every three seconds that time went by", () => {
+    const { feed, frames, clock } = make();
+    const view = (more: Partial<RaftView>): MemberView => ({ host: "m1", raft: { ...raft, ...more } }) as MemberView;
+    const raft = {
+      role: "follower",
+      term: 1,
+      vote: "",
+      lead: "a1",
+      commit: 1,
+      electionElapsed: 0,
+      electionTimeout: 10,
+      stepping: false,
+      alarms: [] as readonly string[],
+    } as RaftView;
+    const count = (): number => frames.splice(0).length;
+    feed.member(view({}));
+    clock.advance(1000);
+    expect(count()).toBe(1);
+    for (let at = 0; at < 100; at++) {
+      feed.observed(view({ commit: at + 2 }));
+      clock.advance(10);
+    }
+    expect(count()).toBe(5);
+    feed.observed(view({ commit: 101, term: 2 }));
+    clock.advance(5);
+    expect(count()).toBe(1);
+    for (let at = 0; at < 40; at++) {
+      feed.observed(view({ commit: 101, term: 2, dbSize: at }));
+      clock.advance(100);
+    }
+    expect(count()).toBe(1);
+    // a follower that misses its leader is watched
+    feed.observed(view({ commit: 101, term: 2, electionElapsed: 5 }));
+    clock.advance(150);
+    expect(count()).toBe(1);
+  });
+  it("says that any key may have changed when too many did", () => {
+    const { feed, changes } = make();
+    feed.keysChanged(
+      9,
+      Array.from({ length: 200 }, (_, at) => `k${at}`),
+    );
+    expect(changes()).toEqual([{ type: "keys", revision: 9, keys: [] }]);
+  });
+  it("gives a snapshot that holds all frames up to its number", () => {
+    const { feed, frames } = make();
+    feed.setTerminals([{ id: "t1", host: "m1" }]);
+    const { seq, state: snapshot } = feed.snapshot();
+    expect(seq).toBe(1);
+    expect(frames).toHaveLength(1);
+    expect(snapshot.terminals).toEqual([{ id: "t1", host: "m1" }]);
+  });
+});

@@ -1,0 +1,66 @@
+/** Lines of the timeline, from what members tell and from what the lab does. */
+import type { HappeningRecord } from "../../base/probe/records.ts";
+import type { TimelineEvent } from "../../contract/state.ts";
+
+type Look = readonly [kind: TimelineEvent["kind"], tone: TimelineEvent["tone"]];
+
+const LOOKS: Readonly<Record<HappeningRecord["what"], Look>> = {
+  started: ["process", "plain"],
+  ready: ["process", "good"],
+  campaign: ["election", "plain"],
+  "leader-elected": ["leader", "good"],
+  "leader-followed": ["election", "plain"],
+  "leader-lost": ["leader", "warn"],
+  "hands-over": ["election", "plain"],
+  "stepped-down": ["leader", "warn"],
+  "snapshot-saved": ["snapshot", "plain"],
+  "snapshot-sent": ["snapshot", "plain"],
+  "snapshot-received": ["snapshot", "plain"],
+  compacted: ["storage", "plain"],
+  defragmented: ["storage", "plain"],
+  "alarm-raised": ["alarm", "bad"],
+  "alarm-disarmed": ["alarm", "good"],
+  "auth-turned": ["note", "plain"],
+  "member-added": ["membership", "plain"],
+  "member-removed": ["membership", "warn"],
+  "member-promoted": ["membership", "good"],
+  "peer-active": ["process", "plain"],
+  "peer-inactive": ["process", "warn"],
+  "slow-fsync": ["storage", "warn"],
+  stopping: ["process", "plain"],
+  failed: ["process", "bad"],
+};
+
+const MEMBER_ID = /\b[0-9a-f]{12,16}\b/g;
+
+/** How a lab's users call what members know by other names. */
+export interface LabNames {
+  /** who has a member's id now; undefined: nobody that is known */
+  hostOf(id: string): string | undefined;
+  /** with paths as that host has them, not as this machine does */
+  shownOn(host: string, text: string): string;
+}
+
+export class Timeline {
+  private nextId: number;
+
+  /** @param firstId above all ids of the lab's earlier lives */
+  constructor(
+    firstId: number,
+    private readonly tell: (event: TimelineEvent) => void,
+    private readonly names: LabNames,
+  ) {
+    this.nextId = firstId;
+  }
+
+  happened(host: string, record: HappeningRecord): void {
+    const [kind, tone] = LOOKS[record.what];
+    // members know each other by id, and after a restore nobody has the old ones any more
+    const text = this.names.shownOn(host, record.text).replace(MEMBER_ID, (id) => this.names.hostOf(id) ?? id);
+    this.add({ at: record.at, host, kind, term: record.term, text, tone, what: record.what, peer: record.peer ?? "" });
+  }
+
+  add(event: Omit<TimelineEvent, "id">): void {
+    this.tell({ id: this.nextId++, ...event });
+  }
+}

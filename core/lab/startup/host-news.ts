@@ -1,0 +1,84 @@
+/** What hosts and their members tell goes to the parts of the lab that it concerns. */
+import type { Clock } from "../../base/platform/clock.ts";
+import type { ProcessState, RaftView, TimelineEvent } from "../../contract/state.ts";
+import type { LabFaults } from "../faults/lab-faults.ts";
+import type { Mail } from "../faults/mail.ts";
+import type { Lookouts } from "../observation/lookouts.ts";
+import type { Observation } from "../observation/observation.ts";
+import type { ServiceNews } from "../observation/service-news.ts";
+import { Telemetry } from "../observation/telemetry.ts";
+import type { Registry } from "../registry/registry.ts";
+import type { HostListener, LabHosts } from "./lab-hosts.ts";
+import type { StateKeeper } from "./state-keeper.ts";
+
+interface Concerned {
+  readonly clock: Clock;
+  readonly hosts: LabHosts;
+  readonly seen: Observation;
+  readonly mail: Mail;
+  readonly faults: LabFaults;
+  readonly registry: Registry;
+  readonly lookouts: Lookouts;
+  readonly services: ServiceNews;
+  readonly keeper: StateKeeper;
+}
+
+export function hostNews(parts: Concerned): HostListener {
+  const { seen, mail, faults, registry, services, keeper } = parts;
+  const telemetry = memberNews(parts);
+  return {
+    word: (host, word) => telemetry.accept(host, word),
+    apiserverWord: (host, word) => registry.accept(host, word),
+    changed(host) {
+      seen.feed.member(host.view());
+      registry.turned(host.name, host.apiservers.runs);
+      services.tellSoon();
+      keeper.changed();
+    },
+    processTurned(host, state, failure) {
+      const [text, tone] = processWords(state, failure);
+      const down = state !== "starting" && state !== "running";
+      if (down && state !== "paused") mail.lost(host);
+      seen.note({ host, kind: "process", text, tone, what: down ? "down" : "up" });
+      faults.processTurned(host, state === "paused");
+      // a member must not reach its peers over a cut link while its hello is being answered
+      if (state === "starting" && faults.list().length > 0) faults.tell();
+    },
+  };
+}
+
+function memberNews({ clock, hosts, seen, mail, faults, lookouts }: Concerned): Telemetry {
+  const observed = (host: string, raft: RaftView): void => {
+    const machine = hosts.machine(host);
+    machine.member.observed(raft);
+    seen.feed.observed(machine.view());
+  };
+  return new Telemetry(seen.feed, seen.timeline, seen.ways, mail, clock, {
+    onHello(host, id, clusterId) {
+      const { member } = hosts.machine(host);
+      member.hello(id, clusterId);
+      member.send({ type: "watching", on: lookouts.isLooking("watching") });
+      faults.tell();
+      mail.brief(host);
+    },
+    onRaft: observed,
+    onProgress(host, numbers) {
+      const { raft } = hosts.machine(host).view();
+      if (raft !== null) observed(host, { ...raft, ...numbers });
+    },
+    onMeters: (host, record) => seen.measured(host, record),
+    onWatching: (host, { kind: _, ...record }) => seen.feed.pass({ type: "watching", watching: { host, ...record } }),
+  });
+}
+
+function processWords(state: ProcessState, failure: string): [string, TimelineEvent["tone"]] {
+  const text: Record<ProcessState, [string, TimelineEvent["tone"]]> = {
+    starting: ["etcd was started", "plain"],
+    running: ["etcd runs", "good"],
+    paused: ["etcd was stopped with SIGSTOP", "warn"],
+    stopped: ["etcd has ended", "plain"],
+    killed: [`etcd was killed with SIGKILL${failure === "" ? "" : `: ${failure}`}`, "bad"],
+    failed: [failure === "" ? "etcd has failed" : `etcd has failed: ${failure.slice(0, 200)}`, "bad"],
+  };
+  return text[state];
+}

@@ -1,0 +1,113 @@
+/** A lab's folder, taken: locked, read, and with an address for each host. */
+import { existsSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { type AddressPlan, blockOf, type HostAddress, planAddresses, planPorts } from "../../hosts/addresses.ts";
+import { type LabShape, PLAIN_SHAPE, settledShape, shapeProblem } from "../../contract/labs.ts";
+import { AddressMove } from "../library/address-move.ts";
+import { repairLinks } from "../library/host-links.ts";
+import { type LabFile, lockLab, readLabFile, shapeOf, writeLabFile } from "../library/lab-file.ts";
+import { refuseLaterSideFiles } from "../side-files.ts";
+import type { LabOptions } from "./lab-options.ts";
+
+/** Addresses that a lab remembers having had: those of nine hosts after a hundred moves. */
+const PAST_MAX = 900;
+
+export class LabFolder {
+  readonly shape: LabShape;
+  /** from the addresses that the lab had when it was last open; undefined: it is new */
+  readonly move: AddressMove | undefined;
+  /** it is of kubeadm, and from before scheduler and controller manager were pods */
+  readonly lacksParts: boolean;
+
+  /** @param file what lab.json is to say. It is written by `remember`, once the hosts' files agree with it */
+  private constructor(
+    readonly path: string,
+    public file: LabFile,
+    readonly plan: AddressPlan,
+    previous: LabFile | undefined,
+    private readonly unlock: () => void,
+  ) {
+    this.shape = shapeOf(file);
+    this.move = previous === undefined ? undefined : moveOf(previous, plan.hosts);
+    this.lacksParts = lacksParts(previous);
+  }
+
+  /** @throws LabFolderError when the folder is in use or cannot be read */
+  static async take(options: LabOptions): Promise<LabFolder> {
+    const { folder, clock } = options;
+    const wanted = settledShape(options.shape ?? { ...PLAIN_SHAPE, voters: options.members });
+    const problem = shapeProblem(wanted);
+    if (problem !== "") throw new RangeError(problem);
+    const unlock = lockLab(folder);
+    let plan: AddressPlan | undefined;
+    try {
+      const known = readLabFile(folder);
+      refuseLaterSideFiles(folder);
+      repairLinks(folder);
+      const opened = known !== undefined && known.addresses.length > 0 ? known : undefined;
+      const shape = known === undefined ? wanted : shapeOf(known);
+      const createdAt = known?.createdAt ?? clock.now();
+      if (opened === undefined) beginAnew(folder, { name: options.name, founded: false, ...known, createdAt, original: [], addresses: [], shape });
+      const count = shape.voters + shape.learners + shape.spare;
+      const names = opened?.addresses.map((one) => one.host) ?? Array.from({ length: count }, (_, at) => `m${at + 1}`);
+      plan = await planFor(names, opened, options);
+      const file: LabFile = {
+        name: known?.name ?? options.name,
+        createdAt,
+        original: pastOf(opened, plan.hosts),
+        addresses: plan.hosts,
+        shape,
+        usedAt: clock.now(),
+        // a lab from before there were shapes is what it is
+        // and to what an earlier release has stored in etcd nothing is added
+        founded: (lacksParts(opened) && shape.learners === 0) || (known?.founded ?? (known !== undefined && known.shape === undefined)),
+        ...(shape.flavour === "kubeadm" && { parts: true }),
+      };
+      if (opened !== undefined && !moveOf(opened, plan.hosts).isNone) writeLabFile(folder, { ...opened, moving: [...(opened.moving ?? []), ...plan.hosts] });
+      return new LabFolder(folder, file, plan, opened, unlock);
+    } catch (error) {
+      plan?.release();
+      unlock();
+      throw error;
+    }
+  }
+
+  remember(what: Partial<LabFile> = {}): void {
+    this.file = { ...this.file, ...what };
+    writeLabFile(this.path, this.file);
+  }
+
+  /** Folder and addresses are free for others. */
+  release(): void {
+    this.plan.release();
+    this.unlock();
+  }
+}
+
+function planFor(names: readonly string[], opened: LabFile | undefined, options: LabOptions): Promise<AddressPlan> {
+  const preferred = opened === undefined || opened.copied === true ? [] : opened.addresses;
+  // members that have told each other ports of 127.0.0.1 are found by those alone, on every system
+  if (opened !== undefined && blockOf(opened.original) === undefined && blockOf(opened.addresses) === undefined) return planPorts(names, preferred);
+  return planAddresses(names, preferred, options.otherBlocks, options.literalAddresses !== true && options.kubeApiserverProgram === undefined);
+}
+
+const lacksParts = (file: LabFile | undefined): boolean => file?.shape?.flavour === "kubeadm" && file.parts !== true;
+
+const moveOf = ({ addresses, moving = [] }: LabFile, now: readonly HostAddress[]): AddressMove => new AddressMove([...addresses, ...moving], now);
+
+/** What a lab's first opening makes in its folder. */
+const MADE = ["hosts", "pki", "journal", "owners"];
+
+/** A first opening that was cut off has left half a lab, with addresses that others may have by now. What was there before it stays. */
+function beginAnew(folder: string, file: LabFile): void {
+  const parts = MADE.map((part) => join(folder, part));
+  if (file.begun === true) for (const part of parts) rmSync(part, { recursive: true, force: true });
+  else if (!parts.some((part) => existsSync(part))) writeLabFile(folder, { ...file, begun: true });
+}
+
+/** Each address once, in the order in which the lab had them. */
+function pastOf(known: LabFile | undefined, now: readonly HostAddress[]): HostAddress[] {
+  const all = [...(known?.original ?? []), ...(known?.addresses ?? []), ...now];
+  const nameOf = (one: HostAddress): string => JSON.stringify([one.host, one.address, one.clientPort, one.peerPort]);
+  return [...new Map(all.map((one) => [nameOf(one), one])).values()].slice(-PAST_MAX);
+}

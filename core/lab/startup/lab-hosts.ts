@@ -1,0 +1,182 @@
+/** The hosts of a lab as they are before anything runs: with their files, certificates and units, at the addresses that the lab has now. */
+import { realpathSync } from "node:fs";
+import { join } from "node:path";
+import { configureNetwork } from "../../hosts/kubelet/pod-network.ts";
+import { type HostAddress, hostAddresses, namesOf } from "../../hosts/addresses.ts";
+import { KubernetesPki } from "../../hosts/apiserver/kubernetes-pki.ts";
+import type { HostTree } from "../../hosts/files/host-tree.ts";
+import type { HostPlan } from "../../hosts/host-files.ts";
+import { furnishKubeconfigs, furnishKubelet, furnishManifests } from "../../hosts/kubelet/kubelet-files.ts";
+import { type HostPki, LabHostMachine } from "../../hosts/lab-host.ts";
+import { LabPki } from "../../hosts/member/lab-pki.ts";
+import type { SpawnMember } from "../../hosts/member/member-process.ts";
+import type { HostFiles, ShellWorld } from "../../userland/world.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { AddressRegister, REGISTER_FILE } from "../../base/platform/node/address-register.ts";
+import { statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import type { ApiserverWord } from "../../base/probe/apiserver-channel.ts";
+import type { MemberWord } from "../../base/probe/channel.ts";
+import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
+import { CommandError } from "../../contract/host.ts";
+import type { LabShape } from "../../contract/labs.ts";
+import type { ProcessState } from "../../contract/state.ts";
+import type { ReplacedFile } from "../faults/file-faults.ts";
+import type { AddressMove } from "../library/address-move.ts";
+
+export interface HostsOptions {
+  /** of the lab */
+  readonly folder: string;
+  readonly shape: LabShape;
+  /** how many hosts form the cluster, those that come first; absent: all that vote */
+  readonly founders?: number;
+  readonly plan: readonly HostAddress[];
+  /** the addresses exist in the hosts' books alone */
+  readonly folded: boolean;
+  /** addresses that the lab has had */
+  readonly original: readonly HostAddress[];
+  /** from the addresses that a lab had when it was last open; undefined: it is new */
+  readonly move: AddressMove | undefined;
+  /** files whose originals need the new addresses too */
+  readonly replaced: readonly ReplacedFile[];
+  /** it is of kubeadm, and from before scheduler and controller manager were pods */
+  readonly lacksParts: boolean;
+  readonly clock: Clock;
+  readonly etcdProgram: string;
+  readonly kubeApiserverProgram?: string;
+  readonly spawnMember: SpawnMember;
+  /** for the shells of the hosts, which are opened after they have booted */
+  readonly world: () => ShellWorld;
+}
+
+/** Who is told of what happens on hosts, by the host's name. */
+export interface HostListener {
+  word(host: string, word: MemberWord): void;
+  apiserverWord(host: string, word: ApiserverWord): void;
+  changed(host: LabHostMachine): void;
+  processTurned(host: string, state: ProcessState, failure: string): void;
+}
+
+export class LabHosts {
+  readonly all: readonly LabHostMachine[];
+  private readonly listeners: HostListener[] = [];
+
+  constructor(options: HostsOptions) {
+    this.all = furnishHosts(options, this.listeners);
+  }
+
+  listen(listener: HostListener): void {
+    this.listeners.push(listener);
+  }
+
+  /** @throws CommandError "unknown-host" */
+  machine(name: string): LabHostMachine {
+    const host = this.all.find((one) => one.name === name);
+    if (host === undefined) throw new CommandError("unknown-host", `no host is called ${name}`);
+    return host;
+  }
+
+  /** By any of its names or by its address, as somebody types it. */
+  called(name: string): LabHostMachine | undefined {
+    return this.all.find((host) => namesOf(host.name).includes(name) || host.address === name);
+  }
+
+  /** The name of the host whose member has this id now. */
+  ofMember(id: string): string | undefined {
+    return this.all.find((host) => host.member.id === id)?.name;
+  }
+}
+
+function furnishHosts(options: HostsOptions, listeners: readonly HostListener[]): readonly LabHostMachine[] {
+  const { folder, shape, plan, original, move, clock, etcdProgram, kubeApiserverProgram, spawnMember, world } = options;
+  const now = (): number => clock.now();
+  const etcd = shape.tls ? LabPki.open(folder, now, shape.flavour) : undefined;
+  const kubernetes = new KubernetesPki(folder, now);
+  const planOf = (own: HostAddress): HostPlan => hostPlan(own, options);
+  const furnishKubernetes = (tree: HostTree, own: HostAddress): void => {
+    if (shape.empty === true) return;
+    const { flavour, spare, member } = planOf(own);
+    // on systemd's hosts no kubeadm runs that would bind its group to a role
+    kubernetes.furnish(tree, own, etcd, flavour === "kubeadm" ? CLUSTER_ADMINS : "system:masters");
+    if (flavour !== "kubeadm") return;
+    furnishKubeconfigs(tree, member, own.host === plan[0]!.host, (identity) => kubernetes.accessFor(own, identity));
+    furnishKubelet(tree, member);
+    configureNetwork(tree, "lab");
+    if (!spare) furnishManifests(tree, member);
+  };
+  const pki: HostPki = {
+    etcdFiles: etcd?.paths,
+    etcd: (tree, own) => (shape.empty === true ? undefined : etcd?.furnish(tree, own)),
+    kubernetes: furnishKubernetes,
+  };
+  const roots = Object.fromEntries(plan.map(({ host }) => [host, join(realpathSync.native(folder), "hosts", host)]));
+  const register = join(realpathSync.native(folder), REGISTER_FILE);
+  new AddressRegister(register).create(move !== undefined);
+  const hosts = plan.map((own): LabHostMachine => {
+    const host: LabHostMachine = new LabHostMachine({
+      folder,
+      own,
+      plan: planOf(own),
+      isNew: move === undefined,
+      pki,
+      addresses: { ...hostAddresses(own.host, plan, original), roots, register, folded: options.folded },
+      clock,
+      etcdProgram,
+      kubeApiserverProgram,
+      spawnMember,
+      onWord: (word) => listeners.forEach((listener) => listener.word(own.host, word)),
+      onApiserverWord: (word) => listeners.forEach((listener) => listener.apiserverWord(own.host, word)),
+      onChange: () => listeners.forEach((listener) => listener.changed(host)),
+      onProcess: (state, failure) => listeners.forEach((listener) => listener.processTurned(own.host, state, failure)),
+      world,
+    });
+    return host;
+  });
+  if (options.lacksParts) for (const [at, host] of hosts.entries()) addParts(host.files, planOf(plan[at]!));
+  if (move === undefined) enable(shape.empty === true ? hosts : hosts.slice(0, options.founders ?? shape.voters), shape);
+  else if (!move.isNone) {
+    for (const host of hosts) {
+      move.apply(host.name, host.files, options.replaced);
+      for (const files of [host.files, ...options.replaced.map((file) => withOriginal(host.files, file))]) {
+        etcd?.readdress(files, host.address);
+        kubernetes.readdress(files, host.address);
+      }
+      host.reload();
+    }
+  }
+  return hosts;
+}
+
+/** A host's files as they would be with that original back in place. */
+function withOriginal(tree: HostTree, { real, original }: ReplacedFile): HostFiles {
+  return { root: tree.root, shown: (path) => tree.shown(path), real: (name, cwd) => (tree.real(name, cwd) === real ? original : tree.real(name, cwd)) };
+}
+
+/** For a lab of an earlier release, whose API servers did the work of these. */
+function addParts(tree: HostTree, { member }: HostPlan): void {
+  unlessInTheWay(() => configureNetwork(tree, "lab"));
+  const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some((folder) => statAt(tree, `${folder}/kube-apiserver.yaml`) !== undefined);
+  if (isControlPlane) furnishManifests(tree, member, ["kube-controller-manager", "kube-scheduler"]);
+}
+
+function hostPlan(own: HostAddress, { plan, shape, founders: count }: HostsOptions): HostPlan {
+  const { voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes } = shape;
+  const at = plan.indexOf(own);
+  const joins = at >= voters && at < voters + learners;
+  const founders = plan.slice(0, count ?? voters);
+  // a learner names those that are there when its turn has come; a host of no cluster names itself
+  const cluster = joins ? plan.slice(0, at + 1) : founders.includes(own) ? founders : [own];
+  return {
+    all: plan,
+    spare: at >= plan.length - spare,
+    auth,
+    flavour,
+    kubernetes,
+    member: { own, cluster, state: joins ? "existing" : "new", tls, etcd, flags, learners },
+  };
+}
+
+/** What starts with the hosts that form the cluster. */
+function enable(hosts: readonly LabHostMachine[], { flavour, kubernetes }: LabShape): void {
+  const units = flavour === "kubeadm" ? ["kubelet"] : kubernetes ? ["etcd", "kube-apiserver"] : ["etcd"];
+  for (const host of hosts) for (const unit of units) host.services.setEnabled(unit, true);
+}

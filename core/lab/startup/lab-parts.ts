@@ -1,0 +1,195 @@
+/** Puts a lab together in phases. Each is whole when it ends, and knows only those before it. Nothing runs yet. */
+import { renewCertificates } from "../../hosts/certificate-renewal.ts";
+import { HostChannel } from "../../hosts/host-channel.ts";
+import type { ShellWorld } from "../../userland/world.ts";
+import type { CommandedParts } from "../commands.ts";
+import { KeyBook } from "../../contract/key-book.ts";
+import { LAB_USERS } from "../../contract/labs.ts";
+import { RECORDING_MS_MAX } from "../../contract/recording.ts";
+import { DataDir } from "../disk/data-dir.ts";
+import { FileFaults, type ReplacedFile } from "../faults/file-faults.ts";
+import { LabFaults } from "../faults/lab-faults.ts";
+import { Mail } from "../faults/mail.ts";
+import { Keys } from "../keys/keys.ts";
+import { LabTerminals } from "../lab-terminals.ts";
+import { Founding } from "../library/founding.ts";
+import { MemberLogs } from "../member-page/member-logs.ts";
+import { Lookouts } from "../observation/lookouts.ts";
+import { Observation } from "../observation/observation.ts";
+import { ServiceNews } from "../observation/service-news.ts";
+import { Glances } from "../recording/glances.ts";
+import { KeyFollower } from "../recording/key-follower.ts";
+import { PastKeys } from "../recording/past-keys.ts";
+import { ExpiredCertificates } from "../registry/certificate-map.ts";
+import { Registry } from "../registry/registry.ts";
+import { Snapshots } from "../snapshots/snapshots.ts";
+import { hostNews } from "./host-news.ts";
+import type { LabFolder } from "./lab-folder.ts";
+import { LabHosts } from "./lab-hosts.ts";
+import type { LabOptions } from "./lab-options.ts";
+import { shellWorld } from "./shell-world.ts";
+import { StateKeeper } from "./state-keeper.ts";
+
+export interface LabParts extends CommandedParts {
+  readonly hosts: LabHosts;
+  readonly follower: KeyFollower;
+  readonly glances: Glances;
+  readonly services: ServiceNews;
+  readonly world: ShellWorld;
+  readonly keeper: StateKeeper;
+  /** undefined: there is nothing to do once a leader is elected */
+  readonly founding: Founding | undefined;
+}
+
+type Watched = Pick<LabParts, "hosts" | "seen" | "disk"> & { readonly countExpired: () => void };
+type Breakable = Pick<LabParts, "mail" | "faults">;
+type Readers = Pick<LabParts, "keys" | "follower" | "pastKeys" | "registry" | "logs" | "snapshots">;
+
+export function assemble(options: LabOptions, folder: LabFolder): LabParts {
+  const { clock } = options;
+  const { shape, plan, move, lacksParts, file } = folder;
+  const fileFaults = new FileFaults(options.folder, () => clock.now());
+  // the one circle: the units of a host run scripts, and a script may ask for everything
+  const furnish = (replaced: readonly ReplacedFile[]): LabHosts =>
+    new LabHosts({ ...options, shape, plan: plan.hosts, folded: plan.folded, original: file.original, move, replaced, lacksParts, world: () => world });
+  const hosts = move?.isNone === false ? fileFaults.whileReaddressing(furnish) : furnish([]);
+  const watched = watch(options, file.name, hosts);
+  const { seen } = watched;
+  const { mail, faults } = makeBreakable(options, watched, fileFaults, () => keeper.changed());
+  const keeper: StateKeeper = new StateKeeper({ folder: options.folder, clock, hosts, faults, move });
+  if (move !== undefined) renewUnlessExpiredOnPurpose(options, hosts, faults);
+  folder.remember();
+  const readers = makeReaders(options, watched);
+  if (shape.auth) readers.keys.assume({ name: "root", password: LAB_USERS.root });
+  const { lookouts, glances } = attend(options, watched, readers);
+  const world: ShellWorld = shellWorld(options, hosts, faults, mail, readers.keys);
+  const services = new ServiceNews(hosts.all, seen, clock);
+  hosts.listen(hostNews({ clock, hosts, seen, mail, faults, registry: readers.registry, lookouts, services, keeper }));
+  for (const host of hosts.all) seen.feed.member(host.view());
+  services.tellSoon();
+  const terminals = new LabTerminals(world, seen.feed);
+  const founding = foundingOf(options, folder, watched, readers.keys, world);
+  return { ...watched, ...readers, mail, faults, lookouts, glances, services, world, terminals, founding, keeper };
+}
+
+function watch({ id, folder, version, clock }: LabOptions, name: string, hosts: LabHosts): Watched {
+  const lab = { ...(id !== undefined && { id }), name, folder, version, startedAt: clock.now() };
+  const seen = new Observation(
+    clock,
+    { lab, members: [], faults: [], mail: { stepping: false, letters: [] }, logs: [], timeline: [], services: [], terminals: [] },
+    {
+      hostOf: (member) => hosts.ofMember(member),
+      shownOn: (host, text) => hosts.machine(host).files.shownText(text),
+      termOn: (host) => hosts.all.find((one) => one.name === host)?.view().raft?.term ?? 0,
+    },
+  );
+  const expired = hosts.all.map((host) => [host, new ExpiredCertificates(host.files)] as const);
+  const countExpired = (): void => {
+    for (const [host, certificates] of expired) host.member.observedExpired(certificates.count(clock.now()));
+  };
+  return { hosts, seen, disk: new DataDir(), countExpired };
+}
+
+function makeBreakable({ clock }: LabOptions, { hosts, seen, disk, countExpired }: Watched, files: FileFaults, faultsChanged: () => void): Breakable {
+  const names = hosts.all.map((host) => host.name);
+  const mail = new Mail({ hosts: names, send: (host, word) => hosts.machine(host).member.send(word), onChange: (view) => seen.feed.setMail(view) });
+  const faults = new LabFaults({
+    files,
+    names,
+    now: () => clock.now(),
+    hosts: hosts.all,
+    machine: (host) => hosts.machine(host),
+    mail,
+    feed: seen.feed,
+    note: (what) => seen.note(what),
+    faultsChanged,
+    filesChanged() {
+      disk.forget();
+      countExpired();
+    },
+  });
+  return { mail, faults };
+}
+
+/** So that a lab opens after years as it did on its first day. A fault that somebody has made stays: there they are to have ended. */
+function renewUnlessExpiredOnPurpose({ folder, clock }: LabOptions, hosts: LabHosts, faults: LabFaults): void {
+  const expired = new Set(faults.list().flatMap(({ kind, host }) => (kind === "certificate-expired" || kind === "apiserver-expired" ? [host] : [])));
+  const others = hosts.all.filter(({ name }) => !expired.has(name));
+  renewCertificates(folder, others, clock.now());
+}
+
+/** What looks into the cluster and into the hosts' files. */
+function makeReaders({ clock, programs }: LabOptions, { hosts, seen }: Watched): Readers {
+  const { feed, ways } = seen;
+  const keys = new Keys(hosts.all.map((host) => (options) => new HostChannel(host, options)));
+  const client = () => keys.connection;
+  const book = new KeyBook(RECORDING_MS_MAX);
+  const follower = new KeyFollower({
+    client,
+    clock,
+    book,
+    onKeys(revision, changed) {
+      ways.watched(revision, changed, clock.now());
+      feed.keysChanged(revision, changed);
+    },
+  });
+  keys.onUser(() => follower.restart());
+  const registry = new Registry({
+    clock,
+    client,
+    answer: (call) => keys.answer(call),
+    wayOfRevision: (revision, key) => ways.ofRevision(revision, key),
+    onNote: (note) => seen.note(note),
+    onChange: (apiservers, requests) => feed.pass({ type: "kubernetes", apiservers, requests }),
+  });
+  const snapshots = new Snapshots({
+    hosts: () => hosts.all,
+    client,
+    user: () => keys.user,
+    etcdctl: programs["etcdctl"],
+    clock,
+    onChange: (found, searched) => feed.pass({ type: "snapshots", snapshots: found, searched }),
+    onSaved: (host, path) => seen.note({ host, kind: "snapshot", text: `snapshot saved at ${path}`, tone: "good" }),
+  });
+  const logs = new MemberLogs((host, lines, missed) => feed.pass({ type: "journal", host, lines, missed }));
+  return { keys, follower, pastKeys: new PastKeys(book, keys), registry, logs, snapshots };
+}
+
+/** What is watched closely while a window shows it, and glanced at for the recording while none does. */
+function attend({ clock }: LabOptions, { hosts, countExpired }: Watched, { snapshots, registry, logs }: Readers): Pick<LabParts, "lookouts" | "glances"> {
+  const tellOfWatchers = (on: boolean): void => {
+    for (const host of hosts.all) host.member.send({ type: "watching", on });
+  };
+  const lookouts = new Lookouts((topic, host, on) => {
+    if (topic === "watching") tellOfWatchers(on);
+    else if (topic === "snapshots") snapshots.look(on);
+    else if (topic === "kubernetes") registry.look(on);
+    else logs.follow(hosts.machine(host), on);
+  });
+  const glances = new Glances(clock, {
+    watching() {
+      if (lookouts.isLooking("watching")) return;
+      // a member that begins to tell of watchers and leases tells at once, and once is enough
+      tellOfWatchers(true);
+      tellOfWatchers(false);
+    },
+    certificates: countExpired,
+    snapshots: () => void snapshots.list(),
+  });
+  return { lookouts, glances };
+}
+
+function foundingOf({ clock }: LabOptions, folder: LabFolder, { hosts, seen }: Watched, keys: Keys, world: ShellWorld): Founding | undefined {
+  const { voters, learners, auth, flavour } = folder.shape;
+  if (folder.file.founded === true || !(learners > 0 || auth || (flavour === "kubeadm" && voters > 0))) return undefined;
+  return new Founding({
+    voters: hosts.all.slice(0, voters),
+    learners: hosts.all.slice(voters, voters + learners),
+    auth,
+    world,
+    client: () => keys.connection,
+    clock,
+    note: (host, text, tone) => seen.note({ host, kind: "membership", text, tone }),
+    onFounded: () => folder.remember({ founded: true }),
+  });
+}

@@ -1,0 +1,27 @@
+/** The lab as the shells of its hosts know it. */
+import type { ShellWorld } from "../../userland/world.ts";
+import { letterWords } from "../../contract/letter-words.ts";
+import type { LabFaults } from "../faults/lab-faults.ts";
+import type { Mail } from "../faults/mail.ts";
+import type { Keys } from "../keys/keys.ts";
+import type { LabHosts } from "./lab-hosts.ts";
+import type { LabOptions } from "./lab-options.ts";
+
+export function shellWorld({ programs, onCommand }: LabOptions, hosts: LabHosts, faults: LabFaults, mail: Mail, keys: Keys): ShellWorld {
+  return {
+    hostNames: () => hosts.all.map((host) => host.name),
+    host: (name) => hosts.called(name),
+    programs,
+    ...(onCommand !== undefined && { onCommand }),
+    faults,
+    steps: {
+      set: (on) => faults.step(on),
+      letters: () =>
+        mail.view().letters.map((letter) => ({ id: letter.id, text: `${letter.from} to ${hosts.ofMember(letter.to) ?? letter.to}: ${letterWords(letter)}` })),
+      settle: (ids, fate) => mail.settle(ids, fate),
+      ticks: (host, count) => faults.ticks(host, count),
+    },
+    keys,
+    memory: { v2Keys: new Set(), stagedRestore: undefined },
+  };
+}

@@ -1,0 +1,58 @@
+/** state.json: the part of a lab's state that is in no host's files. A lab in which nothing is broken, stopped or started by hand has no such file. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import type { LinkRule } from "../../userland/commands/link-rules.ts";
+import type { UnitState } from "../../hosts/units/unit-state.ts";
+import { diskFaultKinds } from "../../contract/host-faults/index.ts";
+import { linkFaultKinds } from "../../contract/link-faults/index.ts";
+import { anyText, bad, type Check, id, integer, list, oneOf, record, text } from "../../contract/shapes.ts";
+import type { StoredFault } from "../faults/fault-board.ts";
+import { readJsonFile } from "../json-file.ts";
+
+export const STATE_FILE = "state.json";
+export const STATE_VERSION = 1;
+
+export interface HostState {
+  readonly name: string;
+  /** link faults name members by their ids, and must be in force before the peer has started; "" if not known */
+  readonly memberId: string;
+  readonly units: readonly UnitState[];
+  /** containers that were still running after the kubelet had been stopped */
+  readonly containers: readonly string[];
+}
+
+export interface StoredState {
+  /** all but the file faults */
+  readonly faults: readonly StoredFault[];
+  readonly rules: readonly LinkRule[];
+  /** faults whose member was still running on the data directory that they deleted */
+  readonly deletedInUse: readonly string[];
+  readonly hosts: readonly HostState[];
+}
+
+const ENTRIES_MAX = 10_000;
+const words = anyText(4096);
+const whole = integer(0, Number.MAX_SAFE_INTEGER);
+const finite: Check<number> = (value, name) => (typeof value === "number" && Number.isFinite(value) ? value : bad(`${name}: wanted a number`));
+const many = <T>(check: Check<T>): Check<readonly T[]> => list(check, ENTRIES_MAX);
+
+/** @param names of the lab's hosts @throws LabFolderError */
+export function readState(folder: string, names: readonly string[]): StoredState {
+  const [host, hostOrNone] = [oneOf(...names), oneOf("", ...names)];
+  const kind = oneOf(...linkFaultKinds, ...diskFaultKinds, "clock-skew", "paused", "powered-off", "slow-motion", "step-mode");
+  const unit = record<UnitState>({ name: words, activity: oneOf("active", "inactive", "failed"), result: words, outcome: words });
+  const check = record<StoredState>({
+    faults: many(record<StoredFault>({ kind, host: hostOrNone, to: hostOrNone, amount: finite, since: finite })),
+    rules: many(record<LinkRule>({ number: whole, host, program: oneOf("tc", "iptables", "nft"), text: words, faults: many(id) })),
+    deletedInUse: many(id),
+    hosts: many(record<HostState>({ name: host, memberId: text(/^[0-9a-f]{0,16}$/, "a member id"), units: many(unit), containers: many(words) })),
+  });
+  return readJsonFile(join(folder, STATE_FILE), check) ?? { faults: [], rules: [], deletedInUse: [], hosts: [] };
+}
+
+export function writeState(folder: string, state: StoredState): void {
+  const path = join(folder, STATE_FILE);
+  if (state.faults.length + state.deletedInUse.length + state.hosts.length === 0) rmSync(path, { force: true });
+  else replaceFile(path, `${JSON.stringify({ version: STATE_VERSION, ...state }, null, 2)}\n`);
+}

@@ -1,0 +1,26 @@
+/** vi and nano; and the editor that a user has chosen, run on a file of the host by another command: crontab -e, systemctl edit. */
+import type { ProgramIo } from "../../programs/program.ts";
+import { quote } from "../shell/quote.ts";
+import { editFile } from "../editors/edit-file.ts";
+import type { Commands, ShellCommand, ShellControl } from "./command.ts";
+
+/** @param file as the host sees it. @returns the editor's exit code */
+export function runEditor(io: ProgramIo, shell: ShellControl, file: string): Promise<number> {
+  // $EDITOR may have arguments: "vim -n"
+  const editor = io.env.SYSTEMD_EDITOR ?? io.env.VISUAL ?? io.env.EDITOR ?? "vi";
+  return shell.runLine(`${editor} ${quote(file)}`, io, {});
+}
+
+const editor =
+  (program: "vi" | "nano"): ShellCommand =>
+  async (io, shell) => {
+    const { terminal } = shell;
+    if (terminal.lend === undefined || !io.stdout.isTerminal) {
+      io.stderr.write(`${program}: standard output is not a terminal\n`);
+      shell.remark("an editor needs a keyboard; in a script, sed -i 's/old/new/' FILE changes a file and cat > FILE writes one");
+      return 1;
+    }
+    return terminal.lend((whole) => editFile(program, io, whole));
+  };
+
+export const commands: Commands = { vi: editor("vi"), vim: editor("vi"), view: editor("vi"), nano: editor("nano"), editor: editor("nano") };

@@ -1,0 +1,184 @@
+/** fault: breaks the lab from the keyboard, with the same faults as the window's buttons. */
+import { type DiskFaultKind, type FileFaultKind, hostFaultKinds, hostFaults, type HostFaultKind } from "../../contract/host-faults/index.ts";
+import { isLinkFault, type LinkFaultKind, linkFaultKinds, linkFaults } from "../../contract/link-faults/index.ts";
+import type { BitPlace, FaultDesk, ShellWorld } from "../world.ts";
+import type { Commands, ShellCommand } from "./command.ts";
+import { asUser, ROOT } from "../../base/platform/permissions/user.ts";
+
+/** A line of the usage; what does not fit before its column stands above it. */
+function usage(call: string, does: string): string {
+  const start = `  fault ${call.trimEnd()}`;
+  return `${start.length < DOES_AT ? start.padEnd(DOES_AT) : `${start}\n${"".padEnd(DOES_AT)}`}${does}\n`;
+}
+
+const DOES_AT = 38;
+const ofLinks = linkFaultKinds.map((kind) => usage(`${kind} A B ${linkFaults[kind].amount?.word ?? ""}`, linkFaults[kind].usage)).join("");
+const ofHosts = hostFaultKinds
+  .map((kind) => hostFaults[kind])
+  .map(({ verb, words = "", usage: does }) => usage(`${verb} A ${words}`, does))
+  .join("");
+
+export const FAULT_USAGE = `fault: breaks the lab on purpose, and mends it
+  fault list                          what is broken now
+${ofLinks}                                      with --one-way only from A to B
+  fault slow-motion N                 raft and its messages N times slower, 1 to 100; 1 is real time
+  fault isolate A                     cuts A off from all others
+  fault partition A [B...]            these on one side, all others on the other
+${ofHosts}  fault kill|pause|resume A           the process of A
+  fault power-off A                   the whole host: nobody answers there until this is undone
+  fault undo ID                       one fault, by its name in the list
+  fault heal                          all of them
+  fault forget ID                     takes a file fault off the list: the files stay as they are, their originals are deleted
+`;
+
+const fault: ShellCommand = async (io, shell) => {
+  const oneWay = io.argv.includes("--one-way");
+  const [verb = "list", ...args] = io.argv.filter((word) => word !== "--one-way");
+  if (verb === "help" || verb === "--help" || verb === "-h") {
+    io.stdout.write(FAULT_USAGE);
+    return 0;
+  }
+  try {
+    const said = await perform(shell.world, verb, args, oneWay);
+    if (said === undefined) {
+      io.stderr.write(FAULT_USAGE);
+      return 2;
+    }
+    io.stdout.write(said);
+    return 0;
+  } catch (error) {
+    for (const line of (error instanceof Error ? error.message : String(error)).split("\n")) io.stderr.write(`fault: ${line}\n`);
+    return 1;
+  }
+};
+
+/** @returns what there is to say; undefined where the command is not understood */
+function perform(world: ShellWorld, verb: string, args: readonly string[], oneWay: boolean): string | undefined | Promise<string> {
+  const faults = world.faults;
+  const host = (at: number): string => named(world, args[at]);
+  if (isLinkFault(verb)) return link(faults, verb, host(0), host(1), args[2], oneWay);
+  const ofHost = hostFaultKinds.find((kind) => hostFaults[kind].verb === verb);
+  if (ofHost !== undefined) return onHost(faults, ofHost, host(0), args.slice(1));
+  switch (verb) {
+    case "list":
+      return listed(faults);
+    case "isolate":
+      faults.isolate(host(0));
+      return `${host(0)} is cut off from all others\n`;
+    case "partition": {
+      const side = args.length === 0 ? [host(0)] : args.map((_, at) => host(at));
+      faults.partition(side);
+      return `${side.join(", ")} on one side, ${
+        world
+          .hostNames()
+          .filter((name) => !side.includes(name))
+          .join(", ") || "nobody"
+      } on the other\n`;
+    }
+    case "slow-motion": {
+      const slowdown = number(args[0], "times slower");
+      faults.pace(slowdown);
+      return slowdown === 1 ? "raft goes at real time\n" : `raft goes ${slowdown} times slower\n`;
+    }
+    case "power-off":
+      return faults.powerOff(host(0)).then(() => `${host(0)} is switched off\n`);
+    case "kill":
+      faults.kill(host(0));
+      return `etcd on ${host(0)} was killed with SIGKILL\n`;
+    case "pause":
+      faults.pause(host(0));
+      return `etcd on ${host(0)} is stopped with SIGSTOP\n`;
+    case "resume":
+      faults.resume(host(0));
+      return `etcd on ${host(0)} goes on\n`;
+    case "undo": {
+      if (args[0] === undefined) return undefined;
+      const remark = faults.undo(args[0]);
+      return (remark === "" ? "" : `nothing was left to undo: ${remark}\n`) + listed(faults);
+    }
+    case "forget":
+      if (args[0] === undefined) return undefined;
+      faults.forget(args[0]);
+      return listed(faults);
+    case "heal":
+      faults.heal();
+      return "all faults are healed\n";
+    default:
+      return undefined;
+  }
+}
+
+function onHost(faults: FaultDesk, kind: HostFaultKind, host: string, args: readonly string[]): string | Promise<string> {
+  const entry = hostFaults[kind];
+  switch (entry.does) {
+    case "disk":
+      return `${faults.disk(host, kind as DiskFaultKind, entry.amount === undefined ? 0 : number(args[0], entry.amount.unit)).text}\n`;
+    case "damage":
+      return faults.damage(host, kind as FileFaultKind).then(({ text }) => `${text}\n`);
+    case "flip":
+      return faults.flip(host, bitPlace(args)).then(({ text }) => `${text}\n`);
+    case "skew": {
+      const seconds = signed(args[0]);
+      faults.skew(host, seconds * 1000);
+      return seconds === 0 ? `the clock of ${host} is true\n` : `the clock of ${host} is ${Math.abs(seconds)} s ${seconds > 0 ? "ahead" : "behind"}\n`;
+    }
+  }
+}
+
+function link(faults: FaultDesk, kind: LinkFaultKind, from: string, to: string, amount: string | undefined, oneWay: boolean): string {
+  const { unit, one } = linkFaults[kind].amount ?? {};
+  const scaled = unit === undefined ? 0 : number(amount, unit) * one!;
+  const rows = [faults.link(from, to, kind, scaled)];
+  if (!oneWay) rows.push(faults.link(to, from, kind, scaled));
+  return rows.map((row) => `${row.text}\n`).join("");
+}
+
+/** FILE [--at start|middle|end|BYTE] [--bit N], in any order. */
+function bitPlace(args: readonly string[]): BitPlace {
+  let [file, region, offset, bit] = ["", "middle" as BitPlace["region"], 0, 0];
+  for (let at = 0; at < args.length; at++) {
+    const word = args[at]!;
+    if (word === "--at") {
+      const place = args[++at];
+      const named = (["start", "middle", "end"] as const).find((one) => one === place);
+      region = named ?? "offset";
+      if (named === undefined) offset = whole(place, "which byte? start, middle, end or its number");
+    } else if (word === "--bit") bit = whole(args[++at], "which bit? 0 to 7", 7);
+    else if (file === "" && !word.startsWith("-")) file = word;
+    else throw new Error(`what is ${word}?`);
+  }
+  if (file === "") throw new Error("which file? One below the data-dir, such as member/snap/db");
+  return { file, region, offset, bit };
+}
+
+function whole(text: string | undefined, question: string, most = Number.MAX_SAFE_INTEGER): number {
+  if (text === undefined || !/^\d+$/.test(text) || Number(text) > most) throw new Error(question);
+  return Number(text);
+}
+
+function signed(text: string | undefined): number {
+  const value = Number(text);
+  if (text === undefined || text.trim() === "" || !Number.isFinite(value)) throw new Error("how many seconds?");
+  return value;
+}
+
+function listed(faults: FaultDesk): string {
+  const rows = faults.list();
+  return rows.length === 0 ? "nothing is broken\n" : rows.map((row) => `${row.id}\t${row.text}\n`).join("");
+}
+
+function named(world: ShellWorld, name: string | undefined): string {
+  if (name === undefined) throw new Error(`which host? One of ${world.hostNames().join(", ")}`);
+  const host = world.host(name);
+  if (host === undefined) throw new Error(`no host ${name} here: ${world.hostNames().join(", ")}`);
+  return host.name;
+}
+
+function number(text: string | undefined, unit: string): number {
+  const value = Number(text);
+  if (text === undefined || text.trim() === "" || !Number.isFinite(value) || value < 0) throw new Error(`how many ${unit}?`);
+  return value;
+}
+
+// it is the lab that does it, whoever asks
+export const commands: Commands = { fault: (io, shell) => asUser(ROOT, () => fault(io, shell)) };

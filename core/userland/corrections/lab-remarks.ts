@@ -1,0 +1,139 @@
+/** The remarks at work: reads each command of a pipeline as it was meant, says so, and does what must follow. */
+import { basename } from "node:path";
+import type { Command } from "unbash";
+import type { ShellControl } from "../commands/command.ts";
+import type { Reader, Replacement } from "../shell/evaluator.ts";
+import type { Shell } from "../shell/shell.ts";
+import { turnStaticPod } from "../static-pods.ts";
+import { startsEtcd, StagedStart, stageRestore } from "../staged-restore.ts";
+import { assignmentsOf, replacement, wordsOf } from "./command-words.ts";
+import { correct, type Facts, type FollowUp } from "./correction.ts";
+import { readPasted } from "./page-marks.ts";
+import { rules } from "./rules.ts";
+import { existsSync, rmSync, symlinkSync } from "../../base/platform/permissions/fs.ts";
+
+/** Exported variables that rules look at. */
+const VARIABLES = [
+  ..."API ENDPOINTS CACERT CERT KEY CA_FILE CERT_FILE".split(" ").map((name) => `ETCDCTL_${name}`),
+  ..."INITIAL_CLUSTER INITIAL_ADVERTISE_PEER_URLS LISTEN_PEER_URLS LISTEN_CLIENT_URLS ADVERTISE_CLIENT_URLS".split(" ").map((name) => `ETCD_${name}`),
+];
+
+/** Done after the pipeline, with its exit code. */
+export type After = (status: number) => Promise<void>;
+
+export class LabRemarks implements Reader {
+  constructor(
+    private readonly shell: ShellControl,
+    private readonly state: Shell,
+  ) {}
+
+  async before(commands: readonly Command[]): ReturnType<Reader["before"]> {
+    const followUps: FollowUp[] = [];
+    const replaced = new Map<Command, Replacement>();
+    let starts = false;
+    for (const command of commands) {
+      const words = this.read(command, replaced, followUps);
+      starts ||= startsEtcd(wordsOf(command)) || startsEtcd(words);
+    }
+    const start = starts ? await StagedStart.begin(this.shell) : undefined;
+    if (followUps.length === 0 && start === undefined) return { replaced, after: undefined };
+    const after: After = async (status) => {
+      await start?.finish();
+      // the restored member has been started with the others
+      const left = start === undefined ? followUps : followUps.filter((one) => one.kind !== "static-pod" || one.pod !== "etcd");
+      if (status === 0) for (const followUp of left) await this.follow(followUp);
+    };
+    return { replaced, after };
+  }
+
+  /** The line without what belongs to the page that it was copied from. */
+  pasted(source: string): string {
+    const { host } = this.shell;
+    const [ca, cert, key] = ["CACERT", "CERT", "KEY"].map((name) => this.state.exported(`ETCDCTL_${name}`));
+    const certificates = host.memberFiles ?? (ca === undefined || cert === undefined || key === undefined ? undefined : { ca, cert, key });
+    const read = readPasted(source, {
+      host: host.name,
+      address: host.address,
+      get dataDirectory() {
+        return host.dataDirectory();
+      },
+      certificates,
+    });
+    for (const remark of read.remarks) this.shell.remark(remark);
+    return read.source;
+  }
+
+  /** @returns the words as they were meant */
+  private read(command: Command, replaced: Map<Command, Replacement>, followUps: FollowUp[]): readonly string[] {
+    const words = wordsOf(command);
+    // somebody's own function gives what it wants to
+    if (words.length === 0 || this.state.functions.has(words[0]!)) return words;
+    const env = { ...Object.fromEntries(VARIABLES.map((name) => [name, this.state.exported(name)])), ...assignmentsOf(command) };
+    const corrected = correct({ words, env }, this.facts(), rules);
+    for (const remark of corrected.remarks) this.shell.remark(remark);
+    followUps.push(...corrected.followUps);
+    if (corrected.answered) replaced.set(command, replacement(command, [":"], {}));
+    else if (corrected.words !== words || Object.keys(corrected.env).length > 0) replaced.set(command, replacement(command, corrected.words, corrected.env));
+    return corrected.words;
+  }
+
+  private facts(): Facts {
+    const { host, world } = this.shell;
+    return {
+      host: host.name,
+      hosts: world.hostNames(),
+      addressOf: (name) => world.host(name)?.address,
+      memberIdOf: (name) => world.host(name)?.member?.id || undefined,
+      // both are read from files, and few lines need them
+      get units() {
+        return host.services.list().map((unit) => unit.name.replace(/\.service$/, ""));
+      },
+      get dataDirectory() {
+        return host.dataDirectory();
+      },
+      v2Keys: world.memory.v2Keys,
+      stagedRestore: world.memory.stagedRestore,
+      staticPods: host.containers !== undefined,
+      memberFiles: host.memberFiles,
+      etcdFiles: host.etcdFiles,
+      fileExists: (name) => existsSync(host.files.real(name, this.state.cwd)),
+    };
+  }
+
+  private async follow(followUp: FollowUp): Promise<void> {
+    const { memory } = this.shell.world;
+    switch (followUp.kind) {
+      case "v2-written":
+        memory.v2Keys.add(followUp.key);
+        return;
+      case "v3-written":
+        memory.v2Keys.delete(followUp.key);
+        return;
+      case "name-too":
+        this.nameToo(followUp.saved, followUp.as);
+        return;
+      case "static-pod": {
+        const problem = await turnStaticPod(this.shell.host, followUp.pod, followUp.verb);
+        if (problem !== undefined) this.shell.remark(problem);
+        return;
+      }
+      case "restore-everywhere":
+        await stageRestore(this.shell, this.state.cwd, followUp.restore);
+    }
+  }
+
+  /** A second name that always leads to the file saved last. */
+  private nameToo(saved: string, as: string): void {
+    const target = this.shell.host.files.real(saved, this.state.cwd);
+    const link = this.shell.host.files.real(as.slice(0, as.lastIndexOf("/") + 1) || ".", this.state.cwd);
+    const path = `${link}/${as.slice(as.lastIndexOf("/") + 1)}`;
+    if (existsSync(path) && this.shell.host.files.real(as, this.state.cwd) === target) return;
+    if (existsSync(path)) {
+      this.shell.remark(`the snapshot is in ${saved}; ${as} is another file and was left alone`);
+      return;
+    }
+    rmSync(path, { force: true });
+    symlinkSync(basename(target), path);
+    this.shell.remark(`saved as ${saved}, and ${as} leads to it too, as the lines that follow expect`);
+  }
+}

@@ -1,0 +1,64 @@
+/** For a name that no command has: what comes nearest to it, as another program for the same work or as the name that was meant. */
+import { builtins } from "../shell/builtins/index.ts";
+import { distance } from "./host-rules.ts";
+
+/** Programs that people know from other machines, and what does their work here. */
+const SAME_WORK: Readonly<Record<string, string>> = {
+  netcat: "nc",
+  ncat: "nc",
+  telnet: "curl, or nc -vz HOST PORT",
+  nmap: "nc -vz HOST PORT",
+  ifconfig: "ip addr",
+  route: "ip route",
+  arp: "ip addr",
+  traceroute: "ping",
+  tracepath: "ping",
+  mtr: "ping",
+  podman: "crictl",
+  nerdctl: "crictl",
+  initctl: "systemctl",
+  chkconfig: "systemctl enable",
+  "update-rc.d": "systemctl enable",
+  rsyslogd: "journalctl",
+  iostat: "fio, or the fsync times of etcd's /metrics",
+  ioping: "fio",
+  iotop: "top",
+  vmstat: "top",
+  mpstat: "top",
+  pidstat: "top",
+  pstree: "ps",
+  lscpu: "nproc",
+  blkid: "lsblk",
+  last: "journalctl --list-boots",
+  tcpdump: "ss -tnp, or the messages in the window",
+  benchmark: "etcdctl check perf",
+  htop: "top",
+  btop: "top",
+  atop: "top",
+  pico: "nano",
+  emacs: "nano",
+  nvim: "vi",
+  sftp: "scp",
+  ftp: "scp",
+  pigz: "gzip",
+  ntpdate: "chronyc makestep",
+  ntpq: "chronyc sources",
+  at: "systemd-run --on-active=SPAN",
+  "firewall-cmd": "iptables",
+};
+
+/** Almost every short name is near to another one. */
+function isMeant(name: string, known: string, mistakes: number): boolean {
+  return name.length < 3 ? known === `${name[1]}${name[0]}` : mistakes <= (name.length > 4 ? 2 : 1);
+}
+
+/** @param programs names of all that can be run @returns undefined where nothing is near */
+export function nearestTo(name: string, programs: readonly string[]): string | undefined {
+  const same = SAME_WORK[name];
+  if (same !== undefined) return `${name} is not in the lab; the nearest thing here is ${same}`;
+  const [best] = [...programs, ...builtins.keys()]
+    .map((known) => ({ known, mistakes: distance(name, known) }))
+    .filter(({ known, mistakes }) => isMeant(name, known, mistakes))
+    .sort((a, b) => a.mistakes - b.mistakes);
+  return best === undefined ? undefined : `did you mean ${best.known}?`;
+}

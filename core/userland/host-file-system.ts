@@ -1,0 +1,149 @@
+/**
+ * A host's files as its shell lists them: the real folder, and laid over it the small programs under /usr/bin (they are no files anywhere),
+ * a /dev of its own, and the folders that lead to a container's mounts.
+ */
+import { randomBytes } from "node:crypto";
+import { join, posix } from "node:path";
+import { shownName, storedName } from "../base/platform/node/file-names.ts";
+import { existsSync, lstatSync, readdirSync, readFileSync, readlinkSync, rmSync, type Stats, statSync } from "../base/platform/permissions/fs.ts";
+import type { HostFiles } from "./world.ts";
+
+export interface FileInfo {
+  readonly isFile: boolean;
+  readonly isDirectory: boolean;
+  readonly isSymbolicLink: boolean;
+  readonly mode: number;
+  readonly size: number;
+  readonly mtime: Date;
+  /** of real files only */
+  readonly dev?: number;
+  readonly ino?: number;
+}
+
+/** A file that is nowhere. */
+interface Made {
+  readonly mode: number;
+  readonly size: number;
+  readonly read: () => Uint8Array;
+}
+
+/** Endless files, of which each reader gets a piece that is long enough for what one does with them: `head -c 32 /dev/urandom`. */
+const ENDLESS_BYTES = 1024 * 1024;
+
+const device = (read: () => Uint8Array): Made => ({ mode: 0o644, size: 0, read });
+
+const DEVICES: ReadonlyMap<string, Made> = new Map([
+  ...["null", "tty", "stdin", "stdout", "stderr"].map((name) => [name, device(() => new Uint8Array())] as const),
+  ...["random", "urandom"].map((name) => [name, device(() => randomBytes(ENDLESS_BYTES))] as const),
+  ...["zero", "full"].map((name) => [name, device(() => new Uint8Array(ENDLESS_BYTES))] as const),
+]);
+
+function program(name: string): Made {
+  const text = `#!lab ${name}\n`;
+  return { mode: 0o755, size: text.length, read: () => Buffer.from(text) };
+}
+
+export const fileRefusal = (code: string, path: string): Error => Object.assign(new Error(`${code}: ${path}`), { code });
+
+function described(stats: Stats): FileInfo {
+  const { mode, size, mtime, dev, ino } = stats;
+  return { isFile: stats.isFile(), isDirectory: stats.isDirectory(), isSymbolicLink: stats.isSymbolicLink(), mode, size, mtime, dev, ino };
+}
+
+/** Where an empty name leads: no process has this number. */
+const NOWHERE = "/proc/0";
+
+const whole = (path: string): string => posix.resolve("/", path);
+
+export class HostFileSystem {
+  /** by folder; they hide real files of their names */
+  private readonly laidOver: ReadonlyMap<string, ReadonlyMap<string, Made>>;
+  private readonly mountPoints: readonly string[];
+  private readonly madeAt = new Date();
+
+  constructor(
+    readonly files: HostFiles,
+    programNames: readonly string[],
+  ) {
+    const programs = new Map(programNames.map((name) => [name, program(name)]));
+    this.laidOver = new Map([
+      ["/usr/bin", programs],
+      ["/bin", programs],
+      ["/dev", DEVICES],
+    ]);
+    const mounted = (files.mounts ?? []).filter((one) => statSync(one.real, { throwIfNoEntry: false })?.isDirectory());
+    this.mountPoints = [...this.laidOver.keys(), ...mounted.map(({ path }) => whole(path))];
+  }
+
+  resolvePath(base: string, path: string): string {
+    return path === "" ? NOWHERE : posix.resolve("/", base, path);
+  }
+
+  async exists(path: string): Promise<boolean> {
+    try {
+      return this.madeOf(whole(path)) !== undefined || this.waysFrom(whole(path)).length > 0 || existsSync(this.files.real(whole(path)));
+    } catch {
+      return false; // links that go in circles, too
+    }
+  }
+
+  async stat(path: string): Promise<FileInfo> {
+    return this.look(whole(path), true);
+  }
+
+  async lstat(path: string): Promise<FileInfo> {
+    return this.look(whole(path), false);
+  }
+
+  async readdir(path: string): Promise<string[]> {
+    const folder = whole(path);
+    const made = this.madeOf(folder);
+    if (typeof made === "object") throw fileRefusal("ENOTDIR", path);
+    const [ways, real] = [[...this.waysFrom(folder), ...(this.laidOver.get(folder)?.keys() ?? [])], this.files.real(folder)];
+    return [...new Set([...ways, ...(ways.length > 0 && !existsSync(real) ? [] : readdirSync(real).map(shownName))])].sort();
+  }
+
+  /** As the link was made. */
+  async readlink(path: string): Promise<string> {
+    if (this.madeOf(whole(path)) !== undefined) throw fileRefusal("EINVAL", path);
+    const target = readlinkSync(this.itself(whole(path)));
+    return target.startsWith("/") ? this.files.shown(target) : target;
+  }
+
+  async readFileBuffer(path: string): Promise<Uint8Array> {
+    const made = this.madeOf(whole(path));
+    if (made === "folder") throw fileRefusal("EISDIR", path);
+    return made?.read() ?? readFileSync(this.files.real(whole(path)));
+  }
+
+  async rm(path: string, options?: { readonly recursive?: boolean; readonly force?: boolean }): Promise<void> {
+    const gone = whole(path);
+    if (this.mountPoints.includes(gone) || this.waysFrom(gone).length > 0) throw fileRefusal("EBUSY", path);
+    if (this.madeOf(gone) !== undefined) throw fileRefusal("EROFS", path);
+    rmSync(this.itself(gone), options);
+  }
+
+  /** @returns undefined where nothing is laid over it */
+  private madeOf(path: string): Made | "folder" | undefined {
+    return this.laidOver.has(path) ? "folder" : this.laidOver.get(posix.dirname(path))?.get(posix.basename(path));
+  }
+
+  /** The names in a folder that lead to mount points. */
+  private waysFrom(folder: string): string[] {
+    const start = folder === "/" ? folder : `${folder}/`;
+    return this.mountPoints.filter((point) => point.startsWith(start)).map((point) => point.slice(start.length).split("/")[0]!);
+  }
+
+  private look(path: string, follows: boolean): FileInfo {
+    const made = this.madeOf(path);
+    if (made === undefined && (this.waysFrom(path).length === 0 || existsSync(this.files.real(path))))
+      return described(follows || this.mountPoints.includes(path) ? statSync(this.files.real(path)) : lstatSync(this.itself(path)));
+    const { mode = 0o755, size = 0 } = typeof made === "object" ? made : {};
+    return { isFile: typeof made === "object", isDirectory: typeof made !== "object", isSymbolicLink: false, mode, size, mtime: this.madeAt };
+  }
+
+  /** The real path, with a link at its end not followed. */
+  private itself(path: string): string {
+    return join(this.files.real(posix.dirname(path)), storedName(posix.basename(path)));
+  }
+}

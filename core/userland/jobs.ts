@@ -1,0 +1,97 @@
+/** Jobs of one shell: what `&` has started or Ctrl-Z has stopped, until it has ended and been told of. */
+import type { Process } from "./shell/processes.ts";
+
+export class Job {
+  /** undefined until it has ended */
+  status: number | undefined;
+  readonly done: Promise<number>;
+  /** the state that was told last */
+  told = "Running";
+
+  constructor(
+    readonly id: number,
+    readonly line: string,
+    readonly process: Process,
+    done: Promise<number>,
+  ) {
+    this.done = done.then((status) => (this.status = status));
+    process.onStop((stopped) => stopped || (this.told = "Running"));
+  }
+
+  get pid(): number {
+    return this.process.pid;
+  }
+  get state(): string {
+    if (this.status !== undefined) return ENDS[this.status] ?? `Exit ${this.status}`;
+    return this.process.stoppedBy === undefined ? "Running" : "Stopped";
+  }
+}
+
+const ENDS: Readonly<Record<number, string>> = { 0: "Done", 129: "Hangup", 130: "Interrupt", 143: "Terminated", 137: "Killed" };
+/** Exit codes that `wait` can still ask for. */
+const ENDED_MAX = 1000;
+
+export class Jobs {
+  /** what Ctrl-Z stops */
+  foreground: Process | undefined;
+  /** the one that was started or stopped last comes last */
+  private known: Job[] = [];
+  private readonly told = new Map<string, Job>();
+
+  /** @param outer those of the shell that this one is a copy of: `kill $(jobs -p)` lists them */
+  constructor(readonly outer?: Jobs) {}
+
+  /** One that is known keeps its number. */
+  add(line: string, process: Process, done: Promise<number>): Job {
+    const job = this.find(String(process.pid)) ?? new Job(Math.max(0, ...this.known.map(({ id }) => id)) + 1, line, process, done);
+    this.known = [...this.known.filter((one) => one !== job), job];
+    return job;
+  }
+
+  mark(job: Job): string {
+    return `[${job.id}]${job === this.find("%+") ? "+" : job === this.find("%-") ? "-" : " "}`;
+  }
+
+  /** A job as bash lists it. */
+  tell(job: Job, withPid = false): string {
+    const state = (job.told = job.state);
+    return `${this.mark(job)} ${withPid ? String(job.pid).padStart(5) : ""} ${state.padEnd(23)} ${job.line}${state === "Running" ? " &" : ""}`;
+  }
+
+  list(): readonly Job[] {
+    return this.known.toSorted((a, b) => a.id - b.id);
+  }
+
+  /** %1, %+, %%, %-, %name, or a process id */
+  find(reference: string): Job | undefined {
+    const ranked = this.known.toSorted((a, b) => Number(a.state === "Stopped") - Number(b.state === "Stopped"));
+    if (reference === "%%" || reference === "%+" || reference === "%") return ranked.at(-1);
+    if (reference === "%-") return ranked.at(-2) ?? ranked.at(-1);
+    if (!reference.startsWith("%")) return this.known.find((job) => String(job.pid) === reference);
+    const name = reference.slice(1);
+    return /^\d+$/.test(name)
+      ? this.known.find((job) => String(job.id) === name)
+      : this.known.findLast((job) => (name.startsWith("?") ? job.line.includes(name.slice(1)) : job.line.startsWith(name)));
+  }
+
+  /** One that has been told of, by its process id: `wait` still knows how it ended. */
+  ended(pid: string): Job | undefined {
+    return this.told.get(pid);
+  }
+
+  forget(job: Job): void {
+    const at = this.known.indexOf(job);
+    if (at < 0) return;
+    this.known.splice(at, 1);
+    this.told.set(String(job.pid), job);
+    if (this.told.size > ENDED_MAX) this.told.delete(this.told.keys().next().value!);
+  }
+
+  /** Rows of the jobs that have ended or stopped since the last call. Those that have ended are forgotten. */
+  takeNews(): string[] {
+    const news = this.list().filter((job) => job.state !== job.told || job.status !== undefined);
+    const rows = news.map((job) => this.tell(job));
+    for (const job of news) if (job.status !== undefined) this.forget(job);
+    return rows;
+  }
+}

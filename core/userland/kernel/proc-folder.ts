@@ -1,0 +1,62 @@
+/**
+ * A host's /proc as files of its tree, so that every program reads them as it reads others: what somebody is about to look at is written first.
+ * No link is followed here. Whatever lies in the way is taken away, so nothing can be written outside.
+ */
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { linksAreFiles, lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
+import type { Entry } from "./proc-files.ts";
+
+/** What is set there stays while a lab is closed, as the programs that were started by hand do not. */
+const SETTINGS: ReadonlySet<string> = new Set(["swaps", "sys"]);
+
+const remove = (path: string): void => rmSync(path, { recursive: true, force: true });
+
+export class ProcFolder {
+  private readonly folder: string;
+
+  /** @param root of the host's tree */
+  constructor(
+    private readonly root: string,
+    private readonly contents: () => Entry,
+  ) {
+    this.folder = join(root, "proc");
+  }
+
+  /** @param names of a path below /proc */
+  refresh(names: readonly string[]): void {
+    let [entry, path] = [this.contents(), this.folder];
+    for (const name of names) {
+      this.write(path, entry);
+      if (!("folder" in entry)) return;
+      path = join(path, name);
+      // a process that has ended, a descriptor that was closed
+      if (!Object.hasOwn(entry.folder, name)) return /^\d+$/.test(name) ? remove(path) : undefined;
+      entry = entry.folder[name]!();
+    }
+    this.write(path, entry);
+    if (!("folder" in entry)) return;
+    for (const name of readdirSync(path)) if (/^\d+$/.test(name) && !Object.hasOwn(entry.folder, name)) remove(join(path, name));
+    for (const [name, make] of Object.entries(entry.folder)) this.write(join(path, name), make());
+  }
+
+  /** @param settings swap and sysctl too, as when the host starts again */
+  forget(settings = false): void {
+    try {
+      this.write(this.folder, { folder: {} });
+      for (const name of readdirSync(this.folder)) if (settings || !SETTINGS.has(name)) remove(join(this.folder, name));
+    } catch (error) {
+      // a disk that is full or gone keeps no host from starting or ending: what is stale goes when somebody looks
+      if ((error as NodeJS.ErrnoException).code === undefined) throw error;
+    }
+  }
+
+  private write(path: string, entry: Entry): void {
+    const there = lstatSync(path, { throwIfNoEntry: false });
+    if ("folder" in entry ? there?.isDirectory() : "kept" in entry && there?.isFile()) return;
+    if (there !== undefined) remove(path);
+    if ("folder" in entry) mkdirSync(path);
+    else if ("link" in entry) symlinkSync(entry.link.startsWith("/") && !linksAreFiles ? this.root + entry.link : entry.link, path);
+    else writeFileSync(path, entry.text, { flag: "wx", mode: entry.secret ? 0o600 : 0o644 });
+  }
+}

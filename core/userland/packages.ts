@@ -1,0 +1,65 @@
+/** The packages of a host whose versions can change: Kubernetes' three, from pkgs.k8s.io with an archive for each minor version. */
+import { dirname } from "node:path";
+import { KUBERNETES_RELEASES, KUBERNETES_VERSION, kubernetesMinor } from "../base/platform/kubernetes-versions.ts";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "../base/platform/permissions/fs.ts";
+import type { HostFiles } from "./world.ts";
+
+export const KUBERNETES_PACKAGES: readonly string[] = ["kubeadm", "kubectl", "kubelet"];
+export const SOURCES = "/etc/apt/sources.list.d";
+const STATUS = "/var/lib/dpkg/status";
+const LISTS = "/var/lib/apt/lists/pkgs.k8s.io";
+
+export const archiveOf = (minor: number): string => `https://pkgs.k8s.io/core:/stable:/v1.${minor}/deb/`;
+/** "1.32.4-1.1" of v1.32.4 */
+export const packageVersion = (release: string): string => `${release.slice(1)}-1.1`;
+
+export interface Package {
+  readonly release: string;
+  readonly held: boolean;
+}
+
+export class Packages {
+  constructor(private readonly files: HostFiles) {}
+
+  /** Of one of Kubernetes'. */
+  installed(name: string): Package {
+    const [, wish, version] = new RegExp(`^Package: ${name}\\nStatus: (\\w+).*\\nVersion: ([\\d.]+)`, "m").exec(this.read(STATUS)) ?? [];
+    return { release: version === undefined ? KUBERNETES_VERSION : `v${version}`, held: wish === "hold" };
+  }
+
+  change(name: string, how: Partial<Package>): void {
+    const entries = KUBERNETES_PACKAGES.map((one) => {
+      const { release, held } = { ...this.installed(one), ...(one === name && how) };
+      return `Package: ${one}\nStatus: ${held ? "hold" : "install"} ok installed\nVersion: ${packageVersion(release)}\n`;
+    });
+    this.write(STATUS, entries.join("\n"));
+  }
+
+  /** Reads which archives the sources name. @returns their addresses */
+  update(): string[] {
+    const folder = this.files.real(SOURCES);
+    const text = (existsSync(folder) ? readdirSync(folder) : []).map((name) => this.read(`${SOURCES}/${name}`).replace(/^\s*#.*/gm, "")).join("\n");
+    const named = [...new Set(KUBERNETES_RELEASES.map(kubernetesMinor))].map(archiveOf).filter((archive) => text.includes(archive));
+    this.write(LISTS, named.join("\n"));
+    return named;
+  }
+
+  /** As of the last update, newest first. */
+  available(): string[] {
+    const known = existsSync(this.files.real(LISTS)) ? this.read(LISTS) : archiveOf(kubernetesMinor(KUBERNETES_VERSION));
+    return KUBERNETES_RELEASES.filter((one) => known.includes(archiveOf(kubernetesMinor(one)))).reverse();
+  }
+
+  has(path: string): boolean {
+    return existsSync(this.files.real(path));
+  }
+
+  write(path: string, text: string): void {
+    mkdirSync(dirname(this.files.real(path)), { recursive: true });
+    writeFileSync(this.files.real(path), text);
+  }
+
+  private read(path: string): string {
+    return this.has(path) ? readFileSync(this.files.real(path), "utf8") : "";
+  }
+}

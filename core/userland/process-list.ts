@@ -1,0 +1,33 @@
+/** All processes of a host: init, its services, and what its shells run. */
+import { procOf } from "./kernel/proc-files.ts";
+import { ProcFolder } from "./kernel/proc-folder.ts";
+import { shellProcesses } from "./shell/processes.ts";
+import type { ProcessRow, ShellHost } from "./world.ts";
+
+export function allProcesses(host: ShellHost): ProcessRow[] {
+  const services = host.processes();
+  return [
+    { pid: 1, user: "root", state: "Ss", startedAt: host.bootedAt, command: "/sbin/init" },
+    ...services,
+    // a unit's shell is listed as that service
+    ...shellProcesses(host)
+      .rows.filter(({ line }) => !services.some(({ command, state }) => command === line && state.endsWith("s")))
+      .map(({ process, line, startedAt }) => ({
+        pid: process.pid,
+        user: process.user.name,
+        state: process.stoppedBy === undefined ? "S" : "T",
+        startedAt,
+        command: line,
+      })),
+  ];
+}
+
+/** The shells themselves, whose numbers are `$$`. */
+export function loginsOf(host: ShellHost): ProcessRow[] {
+  return shellProcesses(host).logins.map((pid) => ({ pid, user: "root", state: "Ss", startedAt: host.bootedAt, command: "bash" }));
+}
+
+/** @param root of the host's tree */
+export function procFolderOf(root: string, host: () => ShellHost): ProcFolder {
+  return new ProcFolder(root, () => procOf(host(), [...loginsOf(host()), ...allProcesses(host())]));
+}

@@ -1,0 +1,30 @@
+/** The programs that run inside a lab's shell. Loaded when first used: a shell that never calls them starts without them. */
+import type { Program } from "../programs/program.ts";
+import type { Search } from "../programs/kubectl/installed/find.ts";
+import type { ShellWorld } from "./world.ts";
+
+export const labPrograms: Readonly<Record<string, Program>> = {
+  etcdctl: async (io) => (await import("../programs/etcdctl/index.ts")).etcdctl(io),
+  etcdutl: async (io) => (await import("../programs/etcdutl/index.ts")).etcdutl(io),
+  openssl: async (io) => (await import("./tools/openssl/index.ts")).openssl(io),
+  cfssl: async (io) => (await import("./tools/cfssl/index.ts")).cfssl(io),
+  cfssljson: async (io) => (await import("./tools/cfssl/cfssljson.ts")).cfssljson(io),
+  "etcd-dump-logs": async (io) => (await import("../programs/etcd-dump/logs.ts")).etcdDumpLogs(io),
+  "etcd-dump-db": async (io) => (await import("../programs/etcd-dump/database.ts")).etcdDumpDb(io),
+  bbolt: async (io) => (await import("../programs/bbolt/index.ts")).bbolt(io),
+  auger: async (io) => (await import("../programs/auger/index.ts")).auger(io),
+  kubeadm: async (io) => (await import("../programs/kubeadm/index.ts")).kubeadm(io),
+  kubectl: async (io) => (await import("../programs/kubectl/index.ts")).kubectl(io),
+};
+
+/** For labs in which people type: their kubectl is the machine's, where it has one. */
+export function withInstalledPrograms(search: Search = process): Readonly<Record<string, Program>> {
+  let kubectl: Promise<Program> | undefined;
+  const load = async (): Promise<Program> => (await import("../programs/kubectl/installed/index.ts")).installedKubectl(search);
+  return { ...labPrograms, kubectl: async (io) => (await (kubectl ??= load()))(io) };
+}
+
+/** For scripts that set a drill up or mark it: they do the same on every machine. */
+export function withOwnKubectl(world: ShellWorld): ShellWorld {
+  return { ...world, programs: { ...world.programs, kubectl: labPrograms["kubectl"]! } };
+}

@@ -1,0 +1,34 @@
+/** Runs a script in a lab's shell without a window: `quorum-lab sh`. */
+import { commandsOf, readSource } from "./shell/syntax.ts";
+import { ShellSession, type ShellSessionOptions } from "./shell-session.ts";
+
+/** For what the script has left to say by way of another process. */
+const LAST_WORDS_MS = 200;
+const SYNTAX_ERROR = 2;
+
+/**
+ * Runs `script` command by command, as a shell reads it, and gives the last command's exit code. Stops at `exit`, when
+ * `set -e` or `set -u` says so, and when `signal` aborts (130).
+ */
+export async function runScript(script: string, options: Omit<ShellSessionOptions, "interactive">, signal: AbortSignal): Promise<number> {
+  const session = new ShellSession({ ...options, interactive: false });
+  try {
+    const lines = script.split(/\r?\n/);
+    let read = 0;
+    for (const command of commandsOf(script)) {
+      const own = command.split("\n");
+      const first = Math.max(read, lines.indexOf(own[0]!, read));
+      read = first + own.length;
+      const status = await session.run(command, signal, first + 1);
+      if (session.ended || signal.aborted) break;
+      // a page that was copied whole has prose between its commands: only `set -e` makes an error of syntax the end
+      if (status === SYNTAX_ERROR && session.state?.options.has("errexit") === true && readSource(command).kind !== "whole") break;
+    }
+    if (signal.aborted) return session.status;
+    const status = await session.finish();
+    await session.settled(LAST_WORDS_MS);
+    return status;
+  } finally {
+    await session.close();
+  }
+}

@@ -1,0 +1,283 @@
+/**
+ * One user's shell in a lab: a stack of hosts (`ssh m2` goes deeper, `exit` comes back), the remarks, history, jobs.
+ * Terminal and script runner both feed it whole commands.
+ */
+import { once } from "node:events";
+import type { Program } from "../programs/program.ts";
+import { ownCommands } from "./commands/index.ts";
+import type { ShellCommand, ShellControl } from "./commands/command.ts";
+import { HostFileSystem } from "./host-file-system.ts";
+import { Processes } from "./shell/processes.ts";
+import { BUILT_IN } from "./shell/programs.ts";
+import { quote } from "./shell/quote.ts";
+import type { Shell } from "./shell/shell.ts";
+import { TypedShell } from "./shell/typed-shell.ts";
+import { libraryNames, libraryPrograms } from "./just-bash/index.ts";
+import { LabRemarks } from "./corrections/lab-remarks.ts";
+import { nearestTo } from "./corrections/nearest-command.ts";
+import type { ShellTerminal } from "./terminal.ts";
+import type { ShellHost, ShellWorld } from "./world.ts";
+import { existsSync, readdirSync } from "../base/platform/permissions/fs.ts";
+import { ROOT, type User } from "../base/platform/permissions/user.ts";
+import { unlessInTheWay } from "../base/platform/node/in-the-way.ts";
+import { userVariables } from "./accounts.ts";
+import { shortName } from "./kernel/hostname.ts";
+import { loginVariables } from "./login-variables.ts";
+
+export interface ShellSessionOptions {
+  readonly world: ShellWorld;
+  readonly host: ShellHost;
+  readonly terminal: ShellTerminal;
+  /** a person types: jobs are announced, errors do not end it */
+  readonly interactive: boolean;
+  readonly history?: { list(): readonly string[]; clear(): void };
+  /** what runs here is part of a command line that is told of elsewhere */
+  readonly inner?: boolean;
+  /** a service or a cron job: no login shell, with this folder and environment in place of a user's */
+  readonly service?: { readonly cwd: string; readonly user: User; readonly environment: Readonly<Record<string, string>> };
+}
+
+/** One host on the stack. */
+interface Frame {
+  readonly host: ShellHost;
+  /** of the host, when this shell began */
+  readonly bootedAt: number;
+  readonly user: User;
+  readonly shell: TypedShell;
+  readonly processes: Processes;
+  readonly remarks: LabRemarks;
+  /** what a login shell reads has been read */
+  loggedIn: boolean;
+}
+
+const PROFILE_FOLDER = "/etc/profile.d";
+
+export class ShellSession {
+  private readonly frames: Frame[] = [];
+  private lastStatus = 0;
+
+  constructor(private readonly options: ShellSessionOptions) {
+    this.push(options.host, options.service?.user);
+  }
+
+  get ended(): boolean {
+    return this.frames.length === 0;
+  }
+  /** of the last command */
+  get status(): number {
+    return this.lastStatus;
+  }
+  get host(): ShellHost {
+    return (this.frames.at(-1) ?? this.first).host;
+  }
+  /** undefined when the session has ended */
+  get state(): Shell | undefined {
+    return this.frames.at(-1)?.shell.state;
+  }
+  get fileSystem(): HostFileSystem {
+    return fileSystemOf(this.host, this.options.world);
+  }
+
+  prompt(): string {
+    const cwd = this.state?.cwd ?? "/";
+    const { name, home, uid } = this.frames.at(-1)?.user ?? ROOT;
+    const shown = cwd === home ? "~" : cwd.startsWith(`${home}/`) ? `~${cwd.slice(home.length)}` : cwd;
+    return `${name}@${shortName(this.host.hostname)}:${shown}${uid === 0 ? "#" : "$"} `;
+  }
+
+  /** Runs one whole command; gives its exit code. `signal` aborts with reason "SIGINT" or "SIGTERM". @param line where it stands in its script */
+  async run(source: string, signal: AbortSignal, line = 1): Promise<number> {
+    const frame = this.frames.at(-1);
+    if (frame === undefined) return this.lastStatus;
+    if (!/^\s*(fault|exit|logout)\b/.test(source)) {
+      if (this.frames.length === 1 && frame.host.rebooting !== undefined) await this.untilRebooted(frame.host, signal);
+      if (signal.aborted && frame.host.off === true) return (this.lastStatus = 130);
+      if (frame.host.off === true || this.hasLost(frame)) return this.cutOff(frame);
+    }
+    if (!frame.loggedIn) await logIn(frame, signal);
+    const startedAt = performance.now();
+    this.lastStatus = frame.shell.state.ended ? frame.shell.state.status : await frame.shell.run(frame.remarks.pasted(source), signal, line);
+    if (this.options.inner !== true) this.options.world.onCommand?.(frame.host.name, source.trim(), this.lastStatus, performance.now() - startedAt);
+    if (frame.shell.state.ended) {
+      this.frames.splice(this.frames.indexOf(frame), 1);
+      await frame.processes.endAll();
+      // `su` has opened a second shell where one is already
+      if (this.frames.length > 0 && this.host !== frame.host) this.options.terminal.err(`Connection to ${frame.host.name} closed.\n`);
+    } else if (frame.host.off === true && this.hasLost(frame)) await this.dropHost(frame, `Connection to ${frame.host.name} closed by remote host.\n`);
+    return this.lastStatus;
+  }
+
+  /** The host was switched off under it: a shell that came by ssh ends, and the first one has nobody who answers. */
+  private async cutOff(frame: Frame): Promise<number> {
+    const { terminal } = this.options;
+    if (this.frames.length === 1) writeRemark(terminal, `${frame.host.name} is switched off; fault undo off:${frame.host.name} switches it on`);
+    else await this.dropHost(frame, "client_loop: send disconnect: Broken pipe\n");
+    return (this.lastStatus = 255);
+  }
+
+  /** A connection does not outlive its host's boot. The first shell is the host's console, and stays. */
+  private hasLost(frame: Frame): boolean {
+    return frame !== this.frames[0] && (frame.host.off === true || frame.host.bootedAt !== frame.bootedAt);
+  }
+
+  /** With the shells that `su` has opened there. */
+  private async dropHost({ host }: Frame, words: string): Promise<void> {
+    while (this.frames.length > 1 && this.host === host) await this.frames.pop()!.processes.endAll();
+    this.options.terminal.err(words);
+  }
+
+  private async untilRebooted(host: ShellHost, signal: AbortSignal): Promise<void> {
+    if (this.options.interactive) writeRemark(this.options.terminal, `${host.name} reboots; this line runs when it is back`);
+    await Promise.race([host.rebooting, signal.aborted || once(signal, "abort")]);
+  }
+
+  /** Lines about jobs that ended or stopped since the last prompt. */
+  jobNews(): string[] {
+    return this.state?.jobs.takeNews() ?? [];
+  }
+
+  /** Leaves the innermost host, as Ctrl-D does. */
+  async leave(): Promise<void> {
+    await this.run("exit", new AbortController().signal);
+  }
+
+  /** A script has come to its last line: what it left for its end is done. */
+  async finish(): Promise<number> {
+    const frame = this.frames.at(-1);
+    if (frame !== undefined) {
+      await frame.shell.end(this.lastStatus);
+      this.lastStatus = frame.shell.state.status;
+    }
+    return this.lastStatus;
+  }
+
+  /** What scripts have left running gets so much time to end by itself: `exec > >(tee log)` has something to say yet. */
+  async settled(limitMs: number): Promise<void> {
+    await Promise.all(this.frames.map((frame) => frame.processes.settled(limitMs)));
+  }
+
+  /** Ends all jobs; the session takes no more commands. */
+  async close(): Promise<void> {
+    for (const frame of this.frames.splice(0)) await frame.processes.endAll();
+  }
+
+  private get first(): Frame {
+    return { host: this.options.host } as Frame;
+  }
+
+  private push(host: ShellHost, user = ROOT): void {
+    this.frames.push(makeFrame(this.options, host, user, (...next) => this.push(...next)));
+  }
+}
+
+const fileSystems = new WeakMap<ShellHost, HostFileSystem>();
+
+function fileSystemOf(host: ShellHost, world: ShellWorld): HostFileSystem {
+  let fs = fileSystems.get(host);
+  if (fs === undefined) {
+    fs = new HostFileSystem(host.files, [...new Set([...libraryNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"])]);
+    fileSystems.set(host, fs);
+  }
+  return fs;
+}
+
+function homeEnvironment(host: ShellHost, world: ShellWorld): Record<string, string> {
+  return {
+    PATH: "/usr/bin:/bin:/usr/local/bin",
+    SHELL: "/bin/bash",
+    TERM: "xterm-256color",
+    LANG: "C.UTF-8",
+    HOSTNAME: host.hostname,
+    ...documentationNames(host, world),
+    ...loginVariables(host.files),
+  };
+}
+
+/** Where pods reach the API server, with the range that kubeadm gives services. */
+const FIRST_SERVICE_IP = "10.96.0.1";
+
+/** Variables that commands of Kubernetes' and etcd's documentation use without saying where they come from. */
+function documentationNames(host: ShellHost, world: ShellWorld): Record<string, string> {
+  const numbered = world.hostNames().map((name, at) => [`IP${at + 1}`, world.host(name)?.address ?? ""] as const);
+  const master = { MASTER_IP: host.address, MASTER_CLUSTER_IP: FIRST_SERVICE_IP };
+  return { ENDPOINT: host.clientUrl, PRIVATE_IP: host.address, ...master, ...Object.fromEntries(numbered) };
+}
+
+function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, enter: ShellControl["enter"]): Frame {
+  const { service, world, interactive, terminal } = options;
+  const processes = new Processes(host);
+  const files = fileSystemOf(host, world);
+  const control: ShellControl = {
+    world,
+    host,
+    terminal,
+    fileSystem: files,
+    interactive,
+    history: () => options.history?.list() ?? [],
+    clearHistory: () => options.history?.clear(),
+    enter,
+    runOn: (other, line, otherTerminal, signal) => runOnHost(options, other, line, otherTerminal, signal),
+    processes,
+    remark: (text) => writeRemark(terminal, text),
+    commandNames: () => [...programs.keys()],
+    runLine: async (line, io, env) => {
+      if (io.spawn === undefined) return 127;
+      return io.spawn(["bash", "-c", line], env);
+    },
+  };
+  const own = new Map<string, Program>([
+    ...Object.entries(world.programs),
+    ...[...ownCommands].map(([name, command]: [string, ShellCommand]): [string, Program] => [name, (io) => command(io, control)]),
+  ]);
+  const programs: ReadonlyMap<string, Program> = new Map([...libraryPrograms(files), ...own]);
+  let remarks: LabRemarks | undefined;
+  const shell = new TypedShell({
+    host,
+    files,
+    terminal,
+    interactive,
+    programs,
+    processes,
+    user,
+    cwd: service?.cwd ?? (user === ROOT || existsSync(host.files.real(user.home)) ? user.home : "/"),
+    environment: service?.environment ?? { ...userVariables(user), ...homeEnvironment(host, world) },
+    onUnknown: (name) => {
+      const nearest = interactive ? nearestTo(name, control.commandNames()) : undefined;
+      if (nearest !== undefined) control.remark(nearest);
+    },
+    reader: (state) => (remarks = new LabRemarks(control, state)),
+  });
+  return { host, bootedAt: host.bootedAt, user, shell, processes, remarks: remarks!, loggedIn: service !== undefined };
+}
+
+/** /etc/profile.d and ~/.bashrc, where the host has them. Every shell of a lab is a login shell, also the one that runs a single command. */
+async function logIn(frame: Frame, signal: AbortSignal): Promise<void> {
+  frame.loggedIn = true;
+  const files = profileFiles(frame);
+  if (files.length === 0) return;
+  await frame.shell.run(files.map((file) => `. ${quote(file)}`).join("\n"), signal);
+  if (!frame.shell.state.ended) frame.shell.state.status = 0;
+}
+
+function profileFiles({ host: { files }, user }: Frame): string[] {
+  const bashrc = `${user.home}/.bashrc`;
+  const isThere = (name: string): boolean => unlessInTheWay(() => existsSync(files.real(name))) === true;
+  const names = (isThere(PROFILE_FOLDER) ? unlessInTheWay(() => readdirSync(files.real(PROFILE_FOLDER))) : undefined) ?? [];
+  const scripts = names.filter((name) => name.endsWith(".sh")).sort();
+  return [...scripts.map((name) => `${PROFILE_FOLDER}/${name}`), ...(isThere(bashrc) ? [bashrc] : [])];
+}
+
+async function runOnHost(options: ShellSessionOptions, host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number> {
+  const session = new ShellSession({ world: options.world, host, terminal, interactive: false, inner: true });
+  try {
+    await session.run(line, signal);
+    return await session.finish();
+  } finally {
+    await session.close();
+  }
+}
+
+/** The lab's own voice: dim at a terminal, and always marked by its first word. */
+function writeRemark(terminal: ShellTerminal, text: string): void {
+  terminal.err(terminal.isTerminal ? `\x1b[2mlab: ${text}\x1b[22m\n` : `lab: ${text}\n`);
+}

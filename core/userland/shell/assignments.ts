@@ -1,0 +1,32 @@
+/** `name=value`, `name[key]=value`, `name=(a b)`: what stands in front of a command, and behind `declare`. */
+import type { Assignment } from "unbash";
+import { addAll } from "../../base/platform/long-lists.ts";
+import type { Expander } from "./expansion.ts";
+import { traceQuoted } from "./quote.ts";
+import { wordOf } from "./syntax.ts";
+import type { Given } from "./variables.ts";
+
+/** An assignment, worked out. */
+export async function givenBy(node: Assignment, words: Expander): Promise<Given> {
+  const { name, value, append = false } = node;
+  const index = node.index === undefined ? undefined : await words.index(name, node.index);
+  if (value.type === "Word") return { name, index, append, value: await words.text(value, "assignment") };
+  const elements: [string | undefined, string][] = [];
+  for (const element of value.elements) {
+    const keyed = /^\[((?:[^\][]|\[[^\]]*\])*)\]=([\s\S]*)$/.exec(element.text);
+    if (keyed === null)
+      addAll(
+        elements,
+        (await words.fields(element)).map((text): [undefined, string] => [undefined, text]),
+      );
+    else
+      elements.push([await words.text(wordOf(keyed[1] === "" ? "''" : keyed[1]!)), await words.text(wordOf(keyed[2] === "" ? "''" : keyed[2]!), "assignment")]);
+  }
+  return { name, index, append, value: elements };
+}
+
+/** As a word of the command that it stands behind. */
+export function textOf({ name, index, append, value }: Given): string {
+  const start = `${name}${index === undefined ? "" : `[${index}]`}${append ? "+" : ""}=`;
+  return start + (typeof value === "string" ? value : `(${value.map(([, text]) => traceQuoted(text)).join(" ")})`);
+}

@@ -1,0 +1,297 @@
+/**
+ * Runs commands by walking the tree that the parser makes of their text, over real streams. One evaluator is one shell: a subshell, a part of
+ * a pipe, `$( )` and a job each get a copy of the shell with an evaluator of its own, and run beside each other.
+ *
+ * - texts.ts reads lines, pipelines.ts runs lists, pipes and jobs, simple-commands.ts one command.
+ * - blocks.ts has loops and choices, substitutions.ts what runs beside the shell to give it text.
+ * - What leaves a command early (`break`, `return`, `exit`, a signal) is thrown and caught where it leads to: see jumps.ts.
+ * - traps.ts is where signals, `set -e` and `trap ERR` are heeded.
+ */
+import { type Command, type CommandNode, type Redirection, type Statement, type Word } from "unbash";
+import type { Program } from "../../programs/program.ts";
+import { Jobs } from "../jobs.ts";
+import type { ShellHost } from "../world.ts";
+import { type BlockRunner, runBlock } from "./blocks.ts";
+import { Conditions } from "./conditions.ts";
+import { Expander } from "./expansion.ts";
+import { ExitJump, LineJump, LoopJump, ReturnJump, ShellError, SignalJump, SumError } from "./jumps.ts";
+import { Lookup } from "./lookup.ts";
+import type { Process, Processes } from "./processes.ts";
+import { Programs, type Start } from "./programs.ts";
+import { Redirections } from "./redirections.ts";
+import { ScratchFiles } from "./scratch-files.ts";
+import type { Shell } from "./shell.ts";
+import { Substitutions } from "./substitutions.ts";
+import { documentOf, type Source } from "./syntax.ts";
+import { test } from "./test-command.ts";
+import { computed } from "./computed.ts";
+import { list, background } from "./pipelines.ts";
+import { simple, called } from "./simple-commands.ts";
+import { turn, trap } from "./traps.ts";
+import { runText } from "./texts.ts";
+import { exitCodeOf } from "./signals.ts";
+import { inForeground } from "./foreground.ts";
+import type { HostFileSystem } from "../host-file-system.ts";
+
+/** What all shells of one user on a host have in common. */
+export interface ShellPlace {
+  readonly host: ShellHost;
+  readonly files: HostFileSystem;
+  readonly programs: ReadonlyMap<string, Program>;
+  readonly processes: Processes;
+  /** `bash` typed or called */
+  readonly startShell: (start: Start) => Promise<number>;
+  /** told of a name that no command has; scripts have nobody whom they could ask what was meant */
+  readonly onUnknown?: ((name: string) => void) | undefined;
+}
+
+/** Other words in place of a command's own, with assignments in front. */
+export interface Replacement {
+  readonly words: readonly Word[];
+  readonly env: Readonly<Record<string, string>>;
+}
+
+/** Looks at each pipeline that was typed before it runs. */
+export interface Reader {
+  before(
+    commands: readonly Command[],
+  ): Promise<{ readonly replaced: ReadonlyMap<Command, Replacement>; readonly after: ((status: number) => Promise<void>) | undefined }>;
+}
+
+/** A text or a list has outgrown what there can be. */
+const isTooLong = (error: unknown): boolean =>
+  error instanceof RangeError || /^(ERR_STRING_TOO_LONG|ENOMEM)$/.test((error as NodeJS.ErrnoException).code ?? "");
+
+export class Evaluator implements BlockRunner {
+  readonly words: Expander;
+  readonly conditions: Conditions;
+  readonly lookup: Lookup;
+  readonly redirections: Redirections;
+  readonly programs: Programs;
+  readonly scratch: ScratchFiles;
+  readonly substitutions: Substitutions;
+  /** by the reader, in the pipeline that runs */
+  replaced: ReadonlyMap<Command, Replacement> = new Map();
+  /** a block that has not run, since one of its files could not be opened */
+  unopened: CommandNode | undefined;
+
+  constructor(
+    readonly shell: Shell,
+    readonly place: ShellPlace,
+    readonly reader?: Reader,
+  ) {
+    const { host, files, programs, processes, startShell } = place;
+    computed(shell);
+    this.scratch = new ScratchFiles(host.files);
+    this.substitutions = new Substitutions(this, this.scratch);
+    this.words = new Expander(shell, files, this.substitutions);
+    this.conditions = new Conditions(shell, host.files, files, this.words);
+    this.lookup = new Lookup(programs, host.files);
+    this.redirections = new Redirections(shell, host, this.words, (part) => this.substitutions.connect(part));
+    this.programs = new Programs(host, this.lookup, processes, startShell);
+  }
+
+  get host(): ShellHost {
+    return this.place.host;
+  }
+  get processes(): Processes {
+    return this.place.processes;
+  }
+
+  /** Runs `body` to this shell's very end: its exit, the trap for it, and the closing of its files. */
+  async toEnd(body: () => Promise<unknown>): Promise<number> {
+    const { shell, processes } = this;
+    processes.shells++;
+    try {
+      await this.landing(body);
+      const action = shell.traps.get("EXIT");
+      shell.traps.delete("EXIT");
+      if (action !== undefined && action !== "" && shell.process.signal.reason !== "SIGKILL") {
+        const { status } = shell;
+        shell.process.goOn();
+        // what the trap's last command says does not count, an `exit` in it does
+        if (!(await this.landing(() => trap(this, action)))) shell.status = status;
+      }
+    } catch (error) {
+      shell.complain(error instanceof Error ? error.message : String(error));
+      shell.status = 1;
+    } finally {
+      processes.shells--;
+      shell.ended = true;
+      shell.descriptors.close();
+    }
+    return shell.status;
+  }
+
+  /** @returns whether something left it before its end */
+  private async landing(body: () => Promise<unknown>): Promise<boolean> {
+    const { shell } = this;
+    try {
+      await body();
+      return false;
+    } catch (jump) {
+      if (jump instanceof ExitJump || jump instanceof ReturnJump || jump instanceof LineJump) shell.status = jump.status;
+      else if (jump instanceof SignalJump) shell.status = exitCodeOf(jump.signal);
+      else if (!(jump instanceof LoopJump)) throw jump;
+      return true;
+    }
+  }
+
+  runText(source: Source): Promise<number> {
+    return runText(this, source);
+  }
+
+  async statements(statements: readonly Statement[]): Promise<void> {
+    for (const statement of statements) await this.statement(statement, false);
+  }
+
+  /** @param typed the reader looks at it first */
+  async statement(statement: Statement, typed: boolean): Promise<void> {
+    if (statement.background === true) await background(this, statement, typed);
+    else await list(this, statement.command, typed);
+  }
+
+  /** A copy of this shell for what runs beside it or may not change it. */
+  fork(process: Process, reader?: Reader): Evaluator {
+    const copy = new Evaluator(this.shell.fork(process, new Jobs(this.shell.jobs)), this.place, reader);
+    copy.replaced = this.replaced;
+    return copy;
+  }
+
+  /** Runs `body` in a subshell for which this shell waits. */
+  async beside(prepare: (shell: Shell) => void, body: (child: Evaluator) => Promise<unknown>, leader = this.shell.process): Promise<number> {
+    const process = this.processes.make();
+    const unlead = leader.lead(process);
+    const child = this.fork(process);
+    try {
+      prepare(child.shell);
+      return await child.toEnd(() => body(child));
+    } finally {
+      unlead();
+      child.shell.variables.giveBack();
+    }
+  }
+
+  untilSignal<T>(promise: Promise<T>): Promise<T | undefined> {
+    return this.shell.process.unlessEnded(promise);
+  }
+
+  async command(node: CommandNode): Promise<void> {
+    const { shell } = this;
+    shell.at = node.pos;
+    const waiting = turn(this);
+    if (waiting !== undefined) await waiting;
+    try {
+      await this.kindOf(node);
+    } catch (error) {
+      this.fail(error);
+    }
+  }
+
+  /** Says what is wrong, and leaves as much as the error asks for. What is no error of the language is thrown on. */
+  fail(thrown: unknown): void {
+    const { shell } = this;
+    const error = isTooLong(thrown) ? new ShellError("xmalloc: cannot allocate memory", 2, shell.typed ? "line" : "shell") : thrown;
+    if (!(error instanceof ShellError)) throw error;
+    shell.complain(error.message);
+    shell.status = error.status;
+    if (error.leaves === "command") return;
+    if (error.leaves === "line" && shell.options.has("errexit") && !(error instanceof SumError)) throw new ExitJump(error.status);
+    if (error.leaves === "line" || shell.interactive) throw new LineJump(error.status);
+    throw new ExitJump(shell.inline ? 127 : error.status);
+  }
+
+  private async kindOf(node: CommandNode): Promise<unknown> {
+    const { shell } = this;
+    switch (node.type) {
+      case "Command":
+        return simple(this, node);
+      case "Redirected":
+        this.unopened = node;
+        return this.redirected(node.redirects, () => {
+          this.unopened = undefined;
+          return this.kindOf(node.command);
+        });
+      case "BraceGroup":
+        return this.statements(node.body.commands);
+      case "Subshell":
+        this.processes.mustHaveRoom();
+        shell.status = await inForeground(this, shell.source.text.slice(node.pos, node.end), (leader) =>
+          this.beside(
+            () => undefined,
+            (child) => child.statements(node.body.commands),
+            leader,
+          ),
+        );
+        return turn(this);
+      case "If":
+      case "For":
+      case "ArithmeticFor":
+      case "While":
+      case "Case":
+      case "Select":
+        return runBlock(node, this);
+      case "TestCommand":
+        shell.begin(node);
+        shell.status = await test(node.expression, this);
+        return undefined;
+      case "ArithmeticCommand":
+        shell.begin(node);
+        if (shell.options.has("xtrace")) await this.trace([`(( ${node.body.trim()} ))`]);
+        shell.status = (await this.words.sum(node.body)) === 0n ? 1 : 0;
+        return undefined;
+      case "Function": {
+        const name = node.name.text;
+        shell.functions.set(name, { name, body: node.body, source: shell.source, text: shell.source.text.slice(node.pos, node.end) });
+        shell.status = 0;
+        return undefined;
+      }
+      case "Coproc":
+        return this.substitutions.coprocess(node);
+    }
+  }
+
+  async redirected(redirections: readonly Redirection[], body: () => Promise<unknown>): Promise<void> {
+    const { shell } = this;
+    const before = shell.descriptors;
+    shell.descriptors = before.copy();
+    try {
+      await this.redirections.apply(redirections);
+      await body();
+    } finally {
+      shell.descriptors.close();
+      shell.descriptors = before;
+    }
+  }
+
+  async trace(words: readonly string[]): Promise<void> {
+    const { shell } = this;
+    const mark = shell.variables.text("PS4") ?? "+ ";
+    const start = /[$`\\]/.test(mark) ? await this.traceMark(mark) : mark;
+    const to = Number(shell.variables.text("BASH_XTRACEFD") ?? 2);
+    shell.say(to, `${start.slice(0, 1).repeat(shell.traced)}${start}${words.join(" ")}\n`);
+  }
+
+  /** `PS4='$(date) '`: what it runs is neither traced itself, nor does it count for `$?`. */
+  private async traceMark(mark: string): Promise<string> {
+    const { shell, substitutions } = this;
+    const [{ status, pipeStatus }, substituted] = [shell, substitutions.status];
+    shell.options.delete("xtrace");
+    try {
+      return (await this.words.document(documentOf(mark))).replace(/\n$/, "");
+    } catch (error) {
+      if (!(error instanceof ShellError)) throw error;
+      shell.complain(error.message);
+      return mark;
+    } finally {
+      shell.options.add("xtrace");
+      Object.assign(shell, { status, pipeStatus });
+      substitutions.status = substituted;
+    }
+  }
+
+  async call(argv: readonly string[], options: { readonly functions?: boolean; readonly builtins?: boolean } = {}): Promise<number> {
+    await called(this, argv, { given: argv.slice(1), scope: new Map(), ...options });
+    return this.shell.status;
+  }
+}

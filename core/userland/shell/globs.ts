@@ -1,0 +1,68 @@
+/** Patterns for names of files. */
+import { addAll } from "../../base/platform/long-lists.ts";
+import { isPattern, matches, unquoted } from "../tools/text/patterns.ts";
+import type { HostFileSystem } from "../host-file-system.ts";
+
+export interface GlobOptions {
+  /** `*` finds names that begin with a dot */
+  readonly dots: boolean;
+  readonly ignoreCase: boolean;
+  /** `**` goes through all folders below */
+  readonly star: boolean;
+}
+
+const byText = (left: string, right: string): number => (left < right ? -1 : left > right ? 1 : 0);
+
+/** The files that `pattern` finds, in order; none: it is left as it stands, or whatever the shell's options say. */
+export async function filesOf(pattern: string, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
+  const [, root = "", rest = ""] = /^(\/*)([\s\S]*)$/.exec(pattern)!;
+  const parts = rest.split(/\/+/);
+  let found = [root];
+  for (const [at, part] of parts.entries()) {
+    const last = at === parts.length - 1;
+    const next: string[] = [];
+    for (const before of found) addAll(next, await step(before, part, last, cwd, fs, options));
+    found = next;
+    if (found.length === 0) return [];
+  }
+  return found.sort(byText);
+}
+
+async function step(before: string, part: string, last: boolean, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
+  const place = fs.resolvePath(cwd, before === "" ? "." : before);
+  if (part === "") return (await isFolder(fs, place)) ? [before] : [];
+  const whole = (name: string): string => `${before}${name}${last ? "" : "/"}`;
+  if (!isPattern(part)) {
+    const name = unquoted(part);
+    const path = fs.resolvePath(place, name);
+    return (last ? await fs.exists(path) : await isFolder(fs, path)) ? [whole(name)] : [];
+  }
+  if (part === "**" && options.star) {
+    const folders = await foldersBelow(before, cwd, fs, options);
+    if (!last) return folders;
+    const inside = await Promise.all(folders.map((folder) => step(folder, "*", true, cwd, fs, options)));
+    return [...(before === "" ? [] : [before]), ...inside.flat()];
+  }
+  const names = await fs.readdir(place).catch((): string[] => []);
+  const dots = options.dots || /^\\?\./.test(part);
+  const fitting = names.filter((name) => (dots || !name.startsWith(".")) && matches(name, part, options.ignoreCase));
+  if (last) return fitting.map(whole);
+  const folders = await Promise.all(fitting.map((name) => isFolder(fs, fs.resolvePath(place, name))));
+  return fitting.filter((_, at) => folders[at]).map(whole);
+}
+
+async function foldersBelow(before: string, cwd: string, fs: HostFileSystem, options: GlobOptions): Promise<string[]> {
+  const place = fs.resolvePath(cwd, before === "" ? "." : before);
+  const names = (await fs.readdir(place).catch((): string[] => [])).filter((name) => options.dots || !name.startsWith("."));
+  const found = [before];
+  for (const name of names) {
+    const info = await fs.lstat(fs.resolvePath(place, name)).catch(() => undefined);
+    if (info?.isDirectory === true && !info.isSymbolicLink) addAll(found, await foldersBelow(`${before}${name}/`, cwd, fs, options));
+  }
+  return found;
+}
+
+async function isFolder(fs: HostFileSystem, path: string): Promise<boolean> {
+  const info = await fs.stat(path).catch(() => undefined);
+  return info?.isDirectory === true;
+}

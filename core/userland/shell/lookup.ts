@@ -1,0 +1,76 @@
+/** Which program a command's name means: one of the lab's, or a file that somebody wrote. */
+import { mayRun } from "../may-run.ts";
+import type { Program } from "../../programs/program.ts";
+import { fileError } from "../../base/platform/system-words.ts";
+import type { HostFiles } from "../world.ts";
+import { accessSync, constants, readFileSync, type Stats, statSync } from "../../base/platform/permissions/fs.ts";
+
+export type Found =
+  | { readonly kind: "program"; readonly path: string; readonly program: Program }
+  /** `words` stand in front of the file's path */
+  | { readonly kind: "script"; readonly path: string; readonly words: readonly string[] }
+  /** `byEnv`: the first line's env says it, and not the shell */
+  | { readonly kind: "problem"; readonly message: string; readonly code: number; readonly byEnv?: boolean };
+
+/** Folders in which a host has the lab's programs, whatever else lies there. */
+const PROGRAM_FOLDER = /^\/(?:usr\/)?s?bin$/;
+const NOT_FOUND: Found = { kind: "problem", message: "command not found", code: 127 };
+
+export class Lookup {
+  constructor(
+    private readonly programs: ReadonlyMap<string, Program>,
+    private readonly files: HostFiles,
+  ) {}
+
+  find(name: string, path: string | undefined, cwd: string): Found {
+    if (name === "") return NOT_FOUND;
+    if (name.includes("/")) {
+      const slash = name.lastIndexOf("/");
+      return (PROGRAM_FOLDER.test(name.slice(0, slash)) ? this.program(name.slice(slash + 1), name.slice(0, slash)) : undefined) ?? this.file(name, cwd);
+    }
+    for (const folder of (path ?? "").split(":")) {
+      const program = PROGRAM_FOLDER.test(folder) ? this.program(name, folder) : undefined;
+      if (program !== undefined) return program;
+      const found = this.file(`${folder || "."}/${name}`, cwd);
+      // one that may be run and cannot says why; all others are passed over
+      if (found.kind === "script" || (found.kind === "problem" && (found.byEnv === true || found.message.startsWith("cannot execute")))) return found;
+    }
+    return path === undefined || path === "" ? { kind: "problem", message: "No such file or directory", code: 127 } : NOT_FOUND;
+  }
+
+  private program(name: string, folder: string): Found | undefined {
+    const program = this.programs.get(name);
+    return program === undefined ? undefined : { kind: "program", path: `${folder}/${name}`, program };
+  }
+
+  /** How a file is run, by its first line; or why it cannot be. */
+  private file(path: string, cwd: string): Found {
+    const problem = (message: string, code: number): Found => ({ kind: "problem", message, code });
+    let real: string;
+    let info: Stats | undefined;
+    try {
+      real = this.files.real(path, cwd);
+      info = statSync(real, { throwIfNoEntry: false });
+      if (info !== undefined) accessSync(real, constants.R_OK | constants.X_OK);
+    } catch (error) {
+      return problem(fileError(error), 126);
+    }
+    if (info === undefined) return problem("No such file or directory", 127);
+    if (info.isDirectory()) return problem("Is a directory", 126);
+    if (!mayRun(info.mode)) return problem("Permission denied", 126);
+    const text = readFileSync(real);
+    const start = text.subarray(0, 256).toString("utf8");
+    if (!start.startsWith("#!")) {
+      return text.subarray(0, 80).includes(0) ? problem("cannot execute binary file: Exec format error", 126) : { kind: "script", path, words: ["bash"] };
+    }
+    // the CR of a line from Windows belongs to the last word, as for Linux
+    const [, interpreter = "", flag = ""] = /^#![ \t]*([^ \t\n]+)[ \t]*([^\n]*?)[ \t]*(?:\n|$)/.exec(start) ?? [];
+    // env takes the words apart only when it is told to
+    const words = interpreter.endsWith("/env") ? flag.replace(/^-S\s*/, "").split(/[ \t]+/) : [interpreter, ...(flag === "" ? [] : [flag])];
+    const name = words[0]!.split("/").at(-1)!;
+    if (this.programs.has(name) || /^(ba|da|a|z)?sh$/.test(name)) return { kind: "script", path, words: [name, ...words.slice(1)] };
+    if (!interpreter.endsWith("/env")) return problem("cannot execute: required file not found", 127);
+    const hint = name.includes("\r") ? `\n${interpreter}: use -[v]S to pass options in shebang lines` : "";
+    return { kind: "problem", message: `${interpreter}: ‘${name.replace("\r", "\\r")}’: No such file or directory${hint}`, code: 127, byEnv: true };
+  }
+}

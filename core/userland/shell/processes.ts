@@ -1,0 +1,304 @@
+/** What runs on a host's shells: every job, subshell and program has a number by which it is ended and waited for. */
+import { pause } from "../../base/platform/pause.ts";
+import { asUser, currentUser, ROOT } from "../../base/platform/permissions/user.ts";
+import { othersTurn } from "../../base/platform/turns.ts";
+import type { ShellHost } from "../world.ts";
+import { Appetite } from "./appetite.ts";
+import { ShellError } from "./jumps.ts";
+import type { OpenFile } from "./streams.ts";
+
+/** They do nothing to a process. */
+const HARMLESS: ReadonlySet<string> = new Set(["SIG0", "SIGCHLD", "SIGWINCH", "SIGURG"]);
+const STOPPING: ReadonlySet<string> = new Set(["SIGSTOP", "SIGTSTP", "SIGTTIN", "SIGTTOU"]);
+/** They say something to one process, which mostly has a trap for them. */
+const OWN: ReadonlySet<string> = new Set(["SIGUSR1", "SIGUSR2", "SIGALRM"]);
+
+/** After Ctrl-C who reads from a pipe has so long to say what came through it, unless that was more than it could work through meanwhile. */
+const REST_MS = 300;
+const RESTS_MAX = 2;
+const REST_BYTES = 1024 * 1024;
+
+/** Shells, subshells and jobs of one login at a time. A new job waits at fewer, so that those that run have room for their pipes. */
+const SHELLS_MAX = 1536;
+const JOBS_MAX = 1024;
+/** As long as bash tries again. */
+const FORK_WAIT_MS = 15_000;
+const LOOK_MS = 100;
+/** For the traps of jobs whose shell ends: one that goes on would keep its terminal and its lab from closing. */
+const GRACE_MS = 5000;
+
+/** A function cannot be frozen: a stopped one is held where it next reads, writes, starts a command or ends. */
+export class Process {
+  /** the signal's name; undefined while it runs */
+  stoppedBy: string | undefined;
+  /** a job that does not have the terminal */
+  inBackground = false;
+  /** a signal has cut its work short */
+  isCut = false;
+  isOutOfMemory = false;
+  private bytesRead = 0;
+  private readonly appetite = new Appetite();
+  private leader: Process | undefined;
+  private readonly listeners = new Set<(stopped: boolean) => void>();
+  readonly user = currentUser();
+  private controller = new AbortController();
+  private readonly children = new Set<Process>();
+
+  constructor(
+    readonly pid: number,
+    /** its input comes from a pipe */
+    public reads = false,
+  ) {}
+
+  /** Aborts with the signal's name as its reason. */
+  get signal(): AbortSignal {
+    return this.controller.signal;
+  }
+
+  /** @param rests how many readers within readers may still have their time */
+  kill(signal: string, rests = RESTS_MAX): void {
+    if (HARMLESS.has(signal)) return;
+    if (STOPPING.has(signal) || signal === "SIGCONT") return this.stop(signal === "SIGCONT" ? undefined : signal);
+    this.controller.abort(signal);
+    if (OWN.has(signal)) return;
+    this.stop(undefined);
+    // what it runs in the foreground ends with it, as at a terminal; who reads from a pipe may still say what came through it
+    for (const child of this.children) {
+      if (child.reads && signal === "SIGINT" && rests > 0 && !child.hasReadMuch) setTimeout(() => child.kill(signal, rests - 1), REST_MS).unref();
+      else child.kill(signal, rests);
+    }
+  }
+
+  get hasReadMuch(): boolean {
+    return this.allRead > REST_BYTES;
+  }
+
+  private get allRead(): number {
+    return [...this.children].reduce((sum, child) => sum + child.allRead, this.bytesRead);
+  }
+
+  /** Between two steps of work that may have no end. @returns what to wait for, if anything */
+  turn(): Promise<void> | undefined {
+    // with all of its line or job: who goes on in a pipe would take what came so far for the whole
+    const { head } = this;
+    if (head.appetite.isTooGreat) {
+      head.isOutOfMemory = true;
+      head.kill("SIGKILL");
+    }
+    return this.continued() ?? othersTurn();
+  }
+
+  /** The same for who does not look at the signal itself. */
+  async heed(): Promise<void> {
+    await this.turn();
+    if (!this.signal.aborted) return;
+    this.isCut = true;
+    throw new Error("interrupted");
+  }
+
+  private stop(signal: string | undefined): void {
+    const changes = (signal === undefined) !== (this.stoppedBy === undefined);
+    if (changes) this.stoppedBy = signal;
+    for (const child of this.children) child.stop(signal);
+    if (changes) for (const listener of this.listeners) listener(signal !== undefined);
+  }
+
+  /** Tells when it is stopped and when it goes on. @returns the way to end that */
+  onStop(listener: (stopped: boolean) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  /** @returns undefined while it runs */
+  continued(): Promise<void> | undefined {
+    if (this.stoppedBy === undefined) return undefined;
+    return new Promise((resolve) => {
+      const end = this.onStop(() => resolve(end()));
+    });
+  }
+
+  /** @returns undefined where it is stopped first */
+  unlessStopped<T>(promise: Promise<T>): Promise<T | undefined> {
+    if (this.stoppedBy !== undefined) return Promise.resolve(undefined);
+    return new Promise((resolve, reject) => {
+      const end = this.onStop(() => resolve(void end()));
+      void promise.then(resolve, reject).finally(end);
+    });
+  }
+
+  /** @returns undefined where a signal ends it first */
+  async unlessEnded<T>(promise: Promise<T>): Promise<T | undefined> {
+    const { signal } = this;
+    if (signal.aborted) return undefined;
+    let stop = (): void => undefined;
+    const signalled = new Promise<undefined>((resolve) => (stop = () => resolve(undefined)));
+    signal.addEventListener("abort", stop, { once: true });
+    try {
+      return await Promise.race([promise, signalled]);
+    } finally {
+      signal.removeEventListener("abort", stop);
+    }
+  }
+
+  /** Only who runs in the foreground waits for keys: a job that asks for them is stopped. Rejects when `signal` aborts first. */
+  async read(file: OpenFile, signal = this.signal): Promise<Buffer | undefined> {
+    if (file.input?.isTerminal !== true) {
+      const chunk = await file.read(signal);
+      this.bytesRead += chunk?.length ?? 0;
+      await this.turn();
+      return chunk;
+    }
+    for (;;) {
+      signal.throwIfAborted();
+      this.job?.kill("SIGTTIN");
+      if (this.stoppedBy !== undefined) {
+        await this.continued();
+        continue;
+      }
+      const stopped = new AbortController();
+      const end = this.onStop(() => stopped.abort());
+      try {
+        return await file.read(AbortSignal.any([signal, stopped.signal]));
+      } catch (error) {
+        if (!stopped.signal.aborted) throw error;
+      } finally {
+        end();
+      }
+    }
+  }
+
+  private get head(): Process {
+    return this.inBackground ? this : (this.leader?.head ?? this);
+  }
+
+  /** The job in the background that it is part of. */
+  private get job(): Process | undefined {
+    return this.inBackground ? this : this.leader?.job;
+  }
+
+  /** A trap has taken the signal: it goes on. */
+  goOn(): void {
+    this.controller = new AbortController();
+  }
+
+  /** Somebody else's signal reaches it too. @returns the way to stop */
+  follow(signal: AbortSignal): () => void {
+    const onAbort = (): void => this.kill(typeof signal.reason === "string" ? signal.reason : "SIGTERM");
+    if (signal.aborted) onAbort();
+    else signal.addEventListener("abort", onAbort, { once: true });
+    return () => signal.removeEventListener("abort", onAbort);
+  }
+
+  /** While `child` runs, signals reach it by this one. @returns the way to end that */
+  lead(child: Process): () => void {
+    this.children.add(child);
+    child.leader = this;
+    if (this.stoppedBy !== undefined) child.stop(this.stoppedBy);
+    if (this.signal.aborted) child.kill(String(this.signal.reason));
+    return () => this.children.delete(child);
+  }
+}
+
+export interface ProcessRow {
+  readonly process: Process;
+  readonly line: string;
+  readonly startedAt: number;
+}
+
+/** One for all shells of a host. */
+const tables = new WeakMap<ShellHost, { nextPid: number; readonly rows: Map<number, ProcessRow>; readonly logins: Set<Processes> }>();
+
+/** What the shells of a host run, and the numbers of those shells themselves. */
+export function shellProcesses(host: ShellHost): { readonly rows: readonly ProcessRow[]; readonly logins: readonly number[] } {
+  const { rows, logins = [] } = tables.get(host) ?? {};
+  return { rows: [...(rows?.values() ?? [])], logins: [...logins].flatMap(({ login }) => login?.pid ?? []) };
+}
+
+/** A host's processes as one login has them: it sees all, and what it has started itself ends with it. */
+export class Processes {
+  /** its `$$` means the line that runs */
+  login: { readonly pid: number; readonly process: Process } | undefined;
+  /** that have begun and not ended */
+  shells = 0;
+  private readonly table;
+  private readonly own = new Map<Process, Promise<unknown>>();
+
+  constructor(private readonly host: ShellHost) {
+    this.table = tables.get(host) ?? { nextPid: 2001, rows: new Map<number, ProcessRow>(), logins: new Set<Processes>() };
+    this.table.logins.add(this);
+    tables.set(host, this.table);
+  }
+
+  /** Before another shell begins: a script that calls itself ends here. @throws ShellError */
+  mustHaveRoom(most = SHELLS_MAX): void {
+    if (this.shells >= most) throw new ShellError("fork: Resource temporarily unavailable", 254, "shell");
+  }
+
+  /** A loop that starts thousands of jobs goes as fast as they end. @returns undefined where there is room; rejects as `mustHaveRoom` throws */
+  roomForJob(signal: AbortSignal): Promise<void> | undefined {
+    if (this.shells < JOBS_MAX) return undefined;
+    return (async () => {
+      for (let waited = 0; this.shells >= JOBS_MAX && waited < FORK_WAIT_MS && !signal.aborted; waited += LOOK_MS) await pause(LOOK_MS, signal);
+      if (!signal.aborted) this.mustHaveRoom(JOBS_MAX);
+    })();
+  }
+
+  make(): Process {
+    return new Process(this.table.nextPid++);
+  }
+
+  /** Until `done`, it is listed. */
+  show(process: Process, line: string, done: Promise<unknown>): void {
+    const { rows } = this.table;
+    if (rows.has(process.pid)) return;
+    rows.set(process.pid, { process, line, startedAt: Date.now() });
+    const gone = (): void => void [rows.delete(process.pid), this.own.delete(process)];
+    done.then(gone, gone);
+  }
+
+  /** The same for what may outlast its line. */
+  add(process: Process, line: string, done: Promise<unknown>): void {
+    this.show(process, line, done);
+    this.own.set(process, done);
+  }
+
+  list(): readonly ProcessRow[] {
+    return [...this.table.rows.values()];
+  }
+
+  /** kill(2), for a shell's process or one of the host's services. @returns what is wrong */
+  signal(pid: number, signal: string): string | undefined {
+    // nobody could let a stopped login go on
+    if (pid === this.login?.pid && STOPPING.has(signal)) return undefined;
+    const process = (pid === this.login?.pid ? this.login : this.table.rows.get(pid))?.process;
+    const owner = pid === 1 ? "root" : (process?.user.name ?? this.host.processes().find((row) => row.pid === pid)?.user);
+    if (owner !== undefined && currentUser().uid !== 0 && currentUser().name !== owner) return "Operation not permitted";
+    process?.kill(signal);
+    const found = process !== undefined || signal === "SIG0" ? owner !== undefined : asUser(ROOT, () => this.host.signal(pid, signal as NodeJS.Signals));
+    return found ? undefined : owner === undefined ? "No such process" : "Operation not supported";
+  }
+
+  /** Until all has ended by itself, at most so long. */
+  async settled(limitMs: number): Promise<void> {
+    let timer: NodeJS.Timeout | undefined;
+    const late = new Promise((resolve) => (timer = setTimeout(resolve, limitMs)));
+    await Promise.race([Promise.all(this.own.values()), late]);
+    clearTimeout(timer);
+  }
+
+  /** The host goes down: all jobs end, and the lines that its other shells are running. */
+  endOthers(): void {
+    for (const other of this.table.logins) {
+      for (const process of other.own.keys()) process.kill("SIGTERM");
+      if (other !== this) other.login?.process.kill("SIGTERM");
+    }
+  }
+
+  async endAll(): Promise<void> {
+    this.table.logins.delete(this);
+    for (const process of this.own.keys()) process.kill("SIGTERM");
+    await this.settled(GRACE_MS);
+    for (const process of this.own.keys()) process.kill("SIGKILL");
+    await Promise.all(this.own.values());
+  }
+}

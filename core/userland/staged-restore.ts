@@ -1,0 +1,188 @@
+/**
+ * `snapshot restore` restores one member. Texts that show it for m1 mean the cluster: the lab does the same for the other
+ * hosts, and when etcd is started next, it puts the restored folders in place on all of them and keeps the old ones.
+ */
+import type { ProgramIo } from "../programs/program.ts";
+import type { ShellControl } from "./commands/command.ts";
+import type { RestoreCommand } from "./corrections/correction.ts";
+import { isRunning, turnStaticPod, whenReady } from "./static-pods.ts";
+import { type ShellHost, UnitError } from "./world.ts";
+import { isInTheWay } from "../base/platform/node/in-the-way.ts";
+import { existsSync, renameSync } from "../base/platform/permissions/fs.ts";
+
+/** Does on the other hosts what `restore` has just done on this one. */
+export async function stageRestore(shell: ShellControl, cwd: string, restore: RestoreCommand): Promise<void> {
+  const folders: Record<string, string> = { [shell.host.name]: shownPath(shell.host, `${restore.name}.etcd`, cwd) };
+  for (const name of shell.world.hostNames()) {
+    const host = shell.world.host(name);
+    if (host === undefined || host === shell.host) continue;
+    const problem = await restoreOn(host, shell, cwd, restore);
+    if (problem !== undefined) {
+      shell.remark(`the same restore on ${name} failed: ${problem}`);
+      return;
+    }
+    folders[name] = shownPath(host, `${name}.etcd`, cwd);
+  }
+  const others = Object.keys(folders).filter((name) => name !== shell.host.name);
+  if (others.length > 0) shell.remark(`did the same restore on ${others.join(" and ")}: each member of a cluster is restored on its own host`);
+  shell.remark(
+    `the next start of etcd moves ${restore.name}.etcd to ${shell.host.dataDirectory()}, the data folder of its service, and keeps the old one beside it`,
+  );
+  shell.world.memory.stagedRestore = { by: shell.host.name, file: restore.file, folders };
+}
+
+function shownPath(host: ShellHost, name: string, cwd: string): string {
+  return host.files.shown(host.files.real(name, cwd));
+}
+
+async function restoreOn(host: ShellHost, shell: ShellControl, cwd: string, restore: RestoreCommand): Promise<string | undefined> {
+  const name = restore.words[0]!.split("/").at(-1)!;
+  const program = shell.world.programs[name];
+  if (program === undefined) return `there is no ${name}`;
+  const said: string[] = [];
+  const quiet = { isTerminal: false, write: (data: Buffer | string) => void said.push(data.toString()) };
+  const io: ProgramIo = {
+    argv: argvFor(restore, host.name),
+    env: {},
+    cwd,
+    stdin: (async function* () {})(),
+    stdinIsTerminal: false,
+    stdout: quiet,
+    stderr: quiet,
+    // the snapshot lies on the host where it was restored first
+    path: (path) => (path === restore.file ? shell.host.files.real(path, cwd) : host.files.real(path, cwd)),
+    addressBook: host.addressBook,
+    signal: new AbortController().signal,
+  };
+  const code = await program(io);
+  return code === 0 ? undefined : (said.join("").trim().split("\n").at(-1) ?? `exit code ${code}`);
+}
+
+/** The same command line with another member's name and peer URL. */
+function argvFor(restore: RestoreCommand, member: string): string[] {
+  const argv = restore.words.slice(1);
+  const set = (flag: string, value: string): void => {
+    const at = argv.indexOf(`--${flag}`);
+    if (at >= 0) argv[at + 1] = value;
+    else {
+      const joined = argv.findIndex((word) => word.startsWith(`--${flag}=`));
+      if (joined >= 0) argv[joined] = `--${flag}=${value}`;
+      else argv.push(`--${flag}=${value}`);
+    }
+  };
+  set("name", member);
+  set("initial-advertise-peer-urls", restore.members[member]!);
+  return argv;
+}
+
+/** Whether these words start etcd on this host. */
+export function startsEtcd(words: readonly string[]): boolean {
+  const program = words[0]?.split("/").at(-1);
+  const isEtcd = (word: string | undefined): boolean => word === "etcd" || word === "etcd.service";
+  if (program === "service") return isEtcd(words[1]) && (words[2] === "start" || words[2] === "restart");
+  return program === "systemctl" && (words[1] === "start" || words[1] === "restart") && words.slice(2).some(isEtcd);
+}
+
+/** The start of a restored cluster: data folders change places while no member runs, then all start together. */
+export class StagedStart {
+  private constructor(
+    private readonly others: Promise<boolean>,
+    private readonly startApiservers: () => Promise<boolean>,
+  ) {
+    // `finish` throws it; until then it would count as unhandled, and end the lab
+    others.catch(() => undefined);
+  }
+
+  /** Undefined when nothing is staged, or a member cannot be stopped: then the restore waits for the next start. */
+  static async begin(shell: ShellControl): Promise<StagedStart | undefined> {
+    const staged = shell.world.memory.stagedRestore;
+    if (staged === undefined) return undefined;
+    shell.world.memory.stagedRestore = undefined;
+    const hosts = Object.keys(staged.folders).map((name) => shell.world.host(name)!);
+    if (hosts.some((host) => !existsSync(host.files.real(staged.folders[host.name]!)))) return undefined;
+    const apiservers = await stopOtherApiservers(shell, hosts);
+    const startApiservers = (): Promise<boolean> => onEach(shell, apiservers, "kube-apiserver", "started", (host) => controlApiserver(host, "start"));
+    if (!(await onEach(shell, hosts, "etcd", "stopped", stop))) {
+      await startApiservers();
+      shell.remark("no data folder was replaced by the restored one: the next start of etcd tries again");
+      shell.world.memory.stagedRestore = staged;
+      return undefined;
+    }
+    for (const host of hosts) shell.remark(takePlace(host, staged.folders[host.name]!));
+    // where the kubelet starts etcd, the line that asks its unit for it does nothing
+    const others = hosts.filter((host) => host !== shell.host || host.memberIsPod === true);
+    return new StagedStart(onEach(shell, others, "etcd", "started", start), startApiservers);
+  }
+
+  async finish(): Promise<void> {
+    await this.others;
+    await this.startApiservers();
+  }
+}
+
+/**
+ * A user who stopped this host's API server for the restore means those of the whole cluster. One that kept running would serve lists
+ * from its stale watch cache afterwards.
+ * @returns the hosts on which one is to be started again
+ */
+async function stopOtherApiservers(shell: ShellControl, hosts: readonly ShellHost[]): Promise<readonly ShellHost[]> {
+  const running = runsApiserver(shell.host) ? [] : hosts.filter(runsApiserver);
+  if (running.length === 0) return [];
+  const names = running.map((host) => host.name).join(" and ");
+  shell.remark(`also stopping kube-apiserver on ${names} until etcd is restored: a running API server would keep its stale watch cache`);
+  await onEach(shell, running, "kube-apiserver", "stopped", (host) => controlApiserver(host, "stop"));
+  return running;
+}
+
+function runsApiserver(host: ShellHost): boolean {
+  if (host.memberIsPod === true) return isRunning(host, "kube-apiserver");
+  return host.services.list().some(({ name, activity }) => name === "kube-apiserver.service" && activity === "active");
+}
+
+async function controlApiserver(host: ShellHost, verb: "start" | "stop"): Promise<void> {
+  if (host.memberIsPod !== true) return host.services[verb]("kube-apiserver");
+  const problem = await turnStaticPod(host, "kube-apiserver", verb);
+  if (problem !== undefined) throw new UnitError(1, problem);
+}
+
+/** @returns whether it was done everywhere; a remark tells of each host where it was not */
+async function onEach(
+  shell: ShellControl,
+  hosts: readonly ShellHost[],
+  service: string,
+  what: string,
+  act: (host: ShellHost) => Promise<void>,
+): Promise<boolean> {
+  const tryOn = async (host: ShellHost): Promise<boolean> => {
+    try {
+      await act(host);
+      return true;
+    } catch (error) {
+      if (!(error instanceof UnitError || isInTheWay(error))) throw error;
+      shell.remark(`${service} on ${host.name} was not ${what}: ${error.message.replaceAll(host.files.root, "").split("\n")[0]!}`);
+      return false;
+    }
+  };
+  return (await Promise.all(hosts.map(tryOn))).every(Boolean);
+}
+
+function stop(host: ShellHost): Promise<void> {
+  return host.stopMember?.() ?? host.services.stop("etcd");
+}
+
+async function start(host: ShellHost): Promise<void> {
+  await (host.startMember?.() ?? host.services.start("etcd"));
+  // systemd waits until etcd serves; the kubelet only says when it does
+  if (host.memberIsPod === true) await whenReady(host, "etcd");
+}
+
+function takePlace(host: ShellHost, folder: string): string {
+  const data = host.dataDirectory();
+  const real = host.files.real(data);
+  let old = `${data}.before-restore`;
+  for (let count = 2; existsSync(host.files.real(old)); count++) old = `${data}.before-restore-${count}`;
+  const had = existsSync(real);
+  if (had) renameSync(real, host.files.real(old));
+  renameSync(host.files.real(folder), real);
+  return `${host.name}: ${folder} is now ${data}${had ? `; the old data is in ${old}` : ""}`;
+}

@@ -1,0 +1,43 @@
+/** Stops and starts what a kubelet runs from a manifest, as people do it: the file is moved out of the folder, and back. */
+import type { ShellHost } from "./world.ts";
+import { existsSync, renameSync } from "../base/platform/permissions/fs.ts";
+
+const WAIT_MS = 30_000;
+const POLL_MS = 100;
+
+export type PodVerb = "start" | "stop" | "restart";
+
+/** @returns what is wrong, where it could not be done */
+export async function turnStaticPod(host: ShellHost, pod: string, verb: PodVerb): Promise<string | undefined> {
+  const places = host.containers!.manifestOf(pod);
+  const [manifest, parked] = [host.files.real(places.watched), host.files.real(places.parked)];
+  if (verb !== "start" && existsSync(manifest)) {
+    renameSync(manifest, parked);
+    if (!(await until(host, () => running(host, pod) === undefined))) return `${pod} still runs: see journalctl -u kubelet`;
+  }
+  if (verb === "stop") return undefined;
+  if (!existsSync(manifest)) {
+    if (!existsSync(parked)) return `there is neither ${places.watched} nor ${places.parked}`;
+    renameSync(parked, manifest);
+  }
+  return (await whenReady(host, pod)) ? undefined : `${pod} is not ready yet: see crictl ps -a and journalctl -u kubelet`;
+}
+
+/** @returns false when it takes too long, or the host has gone meanwhile */
+export function whenReady(host: ShellHost, pod: string): Promise<boolean> {
+  return until(host, () => host.containers!.pods().some(({ name, ready }) => ready && name === running(host, pod)?.podName));
+}
+
+export const isRunning = (host: ShellHost, pod: string): boolean => running(host, pod) !== undefined;
+
+const running = (host: ShellHost, pod: string): { readonly podName: string } | undefined =>
+  host.containers!.containers().find((one) => one.name === pod && one.state === "running");
+
+async function until(host: ShellHost, holds: () => boolean): Promise<boolean> {
+  const deadline = performance.now() + WAIT_MS;
+  while (!holds()) {
+    if (host.off === true || host.closed === true || performance.now() > deadline) return false;
+    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+  }
+  return true;
+}

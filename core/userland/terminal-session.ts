@@ -1,0 +1,241 @@
+/** A shell at a terminal: what a user types goes in by `write`, what the terminal shows comes out by `onOutput`. */
+import { StringDecoder } from "node:string_decoder";
+import { addAll } from "../base/platform/long-lists.ts";
+import { TerminalPace } from "./terminal-pace.ts";
+import { Completer } from "./completion.ts";
+import { History } from "./line-editor/history.ts";
+import { type Key, KeyDecoder } from "./line-editor/keys.ts";
+import { LineEditor } from "./line-editor/line-editor.ts";
+import { TypedInput } from "./line-editor/typed-input.ts";
+import { WholeScreen } from "./line-editor/whole-screen.ts";
+import { readSource } from "./shell/syntax.ts";
+import { ShellSession } from "./shell-session.ts";
+import type { ShellTerminal, WholeTerminal } from "./terminal.ts";
+import type { ShellHost, ShellWorld } from "./world.ts";
+
+export interface TerminalSessionOptions {
+  readonly world: ShellWorld;
+  readonly host: ShellHost;
+  readonly columns: number;
+  readonly rows: number;
+  /** text with ANSI sequences, as a terminal takes it */
+  readonly onOutput: (data: string) => void;
+  /** the shell has ended by itself, with the last exit code */
+  readonly onEnd: (code: number) => void;
+  readonly history?: History;
+}
+
+const PASTE_ON = "\x1b[?2004h";
+const PASTE_OFF = "\x1b[?2004l";
+
+export class TerminalSession {
+  private columns: number;
+  private rows: number;
+  /** an editor has the terminal */
+  private lent: WholeScreen | undefined;
+  private readonly keys = new KeyDecoder();
+  private readonly input: TypedInput;
+  private readonly editor: LineEditor;
+  private readonly pace = new TerminalPace();
+  /** a character may come in two pieces */
+  private readonly decoder = new StringDecoder();
+  private readonly session: ShellSession;
+  private readonly history: History;
+  private running: AbortController | undefined;
+  private closed = false;
+  /** whether the last character out was a line break */
+  private atLineStart = true;
+  /** keys that arrived at the prompt and wait for the line editor, which takes one at a time */
+  private readonly queued: Key[] = [];
+  private editing = false;
+  /** the echo of the keys that are being given to a program: a paste is echoed in one piece */
+  private echo = "";
+
+  constructor(private readonly options: TerminalSessionOptions) {
+    this.columns = Math.max(10, options.columns);
+    this.rows = Math.max(2, options.rows);
+    this.history = options.history ?? new History();
+    this.input = new TypedInput((text) => (this.echo += text));
+    const terminal: ShellTerminal = {
+      isTerminal: true,
+      input: this.input,
+      out: (data) => this.print(data),
+      err: (data) => this.print(data),
+      drained: () => this.pace.drained(),
+      columns: this.columns,
+      lend: (program) => this.lend(program),
+    };
+    Object.defineProperty(terminal, "columns", { get: () => this.columns });
+    this.session = new ShellSession({ world: options.world, host: options.host, terminal, interactive: true, history: this.history });
+    const completer = new Completer(options.world, this.session);
+    this.editor = new LineEditor(
+      {
+        columns: () => this.columns,
+        write: (ansi) => this.raw(ansi),
+        isWhole: (text) => readSource(text).kind !== "open",
+        complete: (before) => completer.complete(before),
+      },
+      this.history,
+    );
+  }
+
+  /** Writes the first prompt. */
+  start(): void {
+    this.prompt();
+  }
+
+  /** What the user typed or pasted. */
+  write(data: string): void {
+    if (this.lent !== undefined) {
+      this.lent.type(data);
+      return;
+    }
+    const keys = this.keys.decode(data);
+    if (this.running === undefined) {
+      addAll(this.queued, keys);
+      void this.edit();
+    } else {
+      for (const key of keys) this.pressRunning(key);
+      this.flushEcho();
+    }
+  }
+
+  resize(columns: number, rows: number): void {
+    this.columns = Math.max(10, columns);
+    this.rows = Math.max(2, rows);
+    this.lent?.resized();
+    if (this.running === undefined && !this.closed) this.editor.resized();
+  }
+
+  /** Ends what runs and takes no more input. */
+  async close(): Promise<void> {
+    this.closed = true;
+    this.running?.abort("SIGTERM");
+    await this.session.close();
+  }
+
+  private async lend<T>(program: (whole: WholeTerminal) => Promise<T>): Promise<T> {
+    this.lent = new WholeScreen(
+      () => ({ columns: this.columns, rows: this.rows }),
+      (ansi) => this.raw(ansi),
+    );
+    try {
+      return await program(this.lent);
+    } finally {
+      this.lent = undefined;
+    }
+  }
+
+  /** Gives the line editor what was typed ahead, then the queued keys, until a line starts a program. */
+  private async edit(): Promise<void> {
+    if (this.editing) return;
+    this.editing = true;
+    try {
+      while (this.running === undefined && !this.closed) {
+        const ahead = this.input.takeLine();
+        if (ahead === "" && this.queued.length === 0) return;
+        for (const key of ahead === "" ? this.queued.splice(0, 1) : new KeyDecoder().decode(ahead)) await this.press(key);
+      }
+    } finally {
+      this.editing = false;
+    }
+  }
+
+  private async press(key: Key): Promise<void> {
+    const outcome = await this.editor.press(key);
+    if (outcome === undefined) return;
+    switch (outcome.type) {
+      case "interrupt":
+        this.prompt();
+        return;
+      case "end":
+        this.raw("exit\r\n");
+        this.run("exit");
+        return;
+      case "line":
+        if (outcome.text.trim() === "") this.prompt();
+        else this.run(outcome.text);
+    }
+  }
+
+  private pressRunning(key: Key): void {
+    if (key.type === "key" && key.name === "interrupt") {
+      this.flushEcho();
+      this.raw("^C");
+      this.atLineStart = false;
+      this.input.clear();
+      this.running?.abort("SIGINT");
+    } else if (key.type === "key" && key.name === "suspend") {
+      this.flushEcho();
+      this.print("^Z");
+      this.session.state?.jobs.foreground?.kill("SIGTSTP");
+    } else this.input.press(key);
+  }
+
+  private flushEcho(): void {
+    this.raw(this.echo);
+    this.echo = "";
+  }
+
+  private run(line: string): void {
+    this.raw(PASTE_OFF);
+    const running = new AbortController();
+    this.running = running;
+    this.atLineStart = true;
+    void this.session.run(line, running.signal).then(
+      () => this.done(),
+      (error: unknown) => {
+        this.print(`bash: ${error instanceof Error ? error.message : String(error)}\n`);
+        this.done();
+      },
+    );
+    // The program may read keys that arrived with its line. They are not echoed: the prompt shows those that it leaves.
+    for (const key of this.queued.splice(0)) {
+      this.pressRunning(key);
+      this.echo = "";
+    }
+  }
+
+  private done(): void {
+    this.running = undefined;
+    if (this.closed) return;
+    if (!this.atLineStart) this.raw("\r\n");
+    if (this.session.ended) {
+      this.closed = true;
+      this.options.onEnd(this.session.status);
+      return;
+    }
+    for (const line of this.session.jobNews()) this.print(`${line}\n`);
+    this.input.setEcho(true);
+    this.prompt();
+    void this.edit();
+  }
+
+  private prompt(): void {
+    this.raw(PASTE_ON);
+    const prompt = this.session.prompt();
+    // in colours, as on Ubuntu: what was typed is found again between long answers
+    this.editor.begin(prompt, prompt.replace(/^([^:]+):(.*)(?=[#$] $)/, "\x1b[32m$1\x1b[0m:\x1b[34m$2\x1b[0m"));
+    this.atLineStart = false;
+  }
+
+  /** Output of programs: line breaks as a terminal wants them; from a background job it goes above the prompt. */
+  private print(data: Buffer | string): void {
+    const text = typeof data === "string" ? data : this.decoder.write(data);
+    if (text === "" || this.closed) return;
+    this.pace.took(text);
+    const shown = text.replace(/\r?\n/g, "\r\n");
+    if (this.running !== undefined) {
+      this.raw(shown);
+      this.atLineStart = text.endsWith("\n");
+      return;
+    }
+    this.editor.wipe();
+    this.raw(text.endsWith("\n") ? shown : `${shown}\r\n`);
+    this.editor.redraw();
+  }
+
+  private raw(text: string): void {
+    if (text !== "") this.options.onOutput(text);
+  }
+}

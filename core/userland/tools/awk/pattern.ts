@@ -1,0 +1,119 @@
+/**
+ * Regular expressions as POSIX means them: of all matches that begin first, the longest. JavaScript's engine finds whether and where one
+ * begins, but takes the first alternative that fits; where this may be a shorter one, the end is looked for anew.
+ */
+import { AllWays, partsOf } from "../../../base/expressions/all-ways.ts";
+import { isAmbiguous } from "../../../base/expressions/ambiguity.ts";
+import type { Node } from "../../../base/expressions/tree.ts";
+import { readExpression } from "./expression-syntax.ts";
+
+export class Pattern {
+  /** where the last match that `find` found ends */
+  end = 0;
+  private readonly node: Node;
+  private readonly tester: RegExp;
+  private finder: RegExp | undefined;
+  private choices: readonly RegExp[] | undefined;
+  private grouper: RegExp | undefined;
+  private readonly exact: boolean;
+  /** the engine could take for ever */
+  private readonly ambiguous: boolean;
+  private allWays: AllWays | undefined;
+
+  constructor(source: string) {
+    this.node = readExpression(source);
+    this.tester = new RegExp(sourceOf(this.node, false), "u");
+    this.exact = !mayFallShort(this.node);
+    this.ambiguous = isAmbiguous(this.node);
+  }
+
+  private get ways(): AllWays {
+    return (this.allWays ??= new AllWays(this.node, "u"));
+  }
+
+  test(text: string): boolean {
+    if (!this.ambiguous) return this.tester.test(text);
+    return this.ways.find(text, 0) !== undefined;
+  }
+
+  /** Where the first match at or after `from` begins; -1: there is none. */
+  find(text: string, from: number): number {
+    if (this.ambiguous) return this.search(text, from);
+    this.finder ??= new RegExp(this.tester.source, "gu");
+    this.finder.lastIndex = from;
+    const found = this.finder.exec(text);
+    if (found === null) return -1;
+    this.end = this.exact ? found.index + found[0].length : this.longestFrom(found.index, text);
+    return found.index;
+  }
+
+  private longestFrom(start: number, text: string): number {
+    const { node } = this;
+    // `foo|bar`, as most are: the engine can try each
+    this.choices ??= node.kind === "choice" && !node.parts.some(mayFallShort) ? node.parts.map((part) => new RegExp(sourceOf(part, false), "yu")) : [];
+    let end = -1;
+    for (const choice of this.choices) {
+      choice.lastIndex = start;
+      if (choice.test(text)) end = Math.max(end, choice.lastIndex);
+    }
+    return end < 0 ? (this.ways.find(text, start, true)?.[1] ?? start) : end;
+  }
+
+  private search(text: string, from: number): number {
+    const [start = -1, end = 0] = this.ways.find(text, from) ?? [];
+    this.end = end;
+    return start;
+  }
+
+  /** What the groups of the match from `start` to `end` hold, with the whole match first. */
+  groups(text: string, start: number, end: number): readonly string[] {
+    if (this.ambiguous) return partsOf(text, this.ways.find(text, start, true) ?? []).map((group) => group ?? "");
+    this.grouper ??= new RegExp(`^(?:${sourceOf(this.node, true)})$`, "u");
+    const match = text.slice(start, end);
+    const found = this.grouper.exec(match) ?? [];
+    return [match, ...found.slice(1).map((group: string | undefined) => group ?? "")];
+  }
+}
+
+function sourceOf(node: Node, capturing: boolean): string {
+  switch (node.kind) {
+    case "one":
+    case "edge":
+      return node.source;
+    case "sequence":
+      return node.parts.map((part) => sourceOf(part, capturing)).join("");
+    case "choice":
+      return node.parts.map((part) => sourceOf(part, capturing)).join("|");
+    case "group":
+      return `${capturing ? "(" : "(?:"}${sourceOf(node.of, capturing)})`;
+    case "repeat": {
+      const inner = sourceOf(node.of, capturing);
+      return `${node.of.kind === "repeat" ? `(?:${inner})` : inner}{${node.min},${node.max === Infinity ? "" : node.max}}`;
+    }
+  }
+}
+
+/** Alternatives, and groups that may come more or less often, can end a match early. */
+function mayFallShort(node: Node): boolean {
+  if (node.kind === "choice") return true;
+  if (node.kind === "sequence") return node.parts.some(mayFallShort);
+  if (node.kind === "group") return mayFallShort(node.of);
+  return node.kind === "repeat" && (node.of.kind !== "one" || mayFallShort(node.of));
+}
+
+const PATTERNS_MAX = 500;
+
+/** Patterns that come as text are made once. */
+export class PatternStore {
+  private readonly known = new Map<string, Pattern>();
+
+  of(source: string): Pattern {
+    let pattern = this.known.get(source);
+    if (pattern === undefined) {
+      if (this.known.size >= PATTERNS_MAX) this.known.clear();
+      pattern = new Pattern(source);
+      this.known.set(source, pattern);
+    }
+    return pattern;
+  }
+}

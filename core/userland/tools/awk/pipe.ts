@@ -1,0 +1,41 @@
+/** Bytes on their way between awk and a command that it runs. */
+import type { ProgramOutput } from "../../../programs/program.ts";
+
+export class Pipe implements ProgramOutput {
+  readonly isTerminal = false;
+  private readonly parts: Buffer[] = [];
+  private ended = false;
+  private unread = false;
+  private wake: (() => void) | undefined;
+  private broke: (() => void) | undefined;
+  /** resolves when someone writes to what no one reads any more */
+  readonly broken = new Promise<void>((resolve) => (this.broke = resolve));
+
+  write(data: Buffer | string): void {
+    if (this.unread) this.broke?.();
+    else this.parts.push(Buffer.from(data));
+    this.wake?.();
+  }
+
+  /** Nothing more will be written. */
+  end(): void {
+    this.ended = true;
+    this.wake?.();
+  }
+
+  /** Nothing more will be read. */
+  abandon(): void {
+    if (this.parts.length > 0) this.broke?.();
+    this.unread = true;
+  }
+
+  read(): Buffer | undefined | Promise<Buffer | undefined> {
+    if (this.parts.length > 0) return Buffer.concat(this.parts.splice(0));
+    if (this.ended) return undefined;
+    return new Promise<void>((resolve) => (this.wake = resolve)).then(() => this.read());
+  }
+
+  async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
+    for (let part = await this.read(); part !== undefined; part = await this.read()) yield part;
+  }
+}

@@ -1,0 +1,77 @@
+/** What a command of cfssl is called with, and how it reads, logs and answers. */
+import { readFileSync } from "../../../base/platform/permissions/fs.ts";
+import { unreadWords } from "../../../base/platform/system-words.ts";
+import { UnmarshalError } from "../../../programs/go/unmarshal.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { CfsslError } from "./errors.ts";
+import type { Flags } from "./flags.ts";
+import type { Policy } from "./policy.ts";
+
+/** By their numbers in -loglevel. */
+const LEVELS = ["DEBUG", "INFO", "WARNING", "ERROR"] as const;
+
+export type Log = (level: (typeof LEVELS)[number], text: string) => void;
+
+export interface Call {
+  readonly io: ProgramIo;
+  readonly flags: Flags;
+  /** that of -config */
+  readonly policy: Policy | undefined;
+  readonly log: Log;
+}
+
+export function logTo(io: ProgramIo, least: number): Log {
+  const two = (value: number): string => String(value).padStart(2, "0");
+  return (level, text) => {
+    if (LEVELS.indexOf(level) < least) return;
+    const now = new Date();
+    const day = [now.getFullYear(), two(now.getMonth() + 1), two(now.getDate())].join("/");
+    io.stderr.write(`${day} ${[now.getHours(), now.getMinutes(), now.getSeconds()].map(two).join(":")} [${level}] ${text}\n`);
+  };
+}
+
+/** @throws CfsslError in Go's words */
+export function readFile(io: ProgramIo, name: string): string {
+  if (name === "") throw new CfsslError("open : no such file or directory");
+  try {
+    return readFileSync(io.path(name), "utf8");
+  } catch (error) {
+    throw new CfsslError(unreadWords(name, error));
+  }
+}
+
+/** @param name "-" is standard input. @throws CfsslError in Go's words */
+export async function readInput(io: ProgramIo, name: string | undefined): Promise<string> {
+  if (name === undefined) throw tooFewArguments();
+  if (name !== "-") return readFile(io, name);
+  const parts: Buffer[] = [];
+  for await (const part of io.stdin) parts.push(part);
+  return Buffer.concat(parts).toString();
+}
+
+export const tooFewArguments = (): CfsslError => new CfsslError("not enough arguments are supplied --- please refer to the usage");
+export const tooManyArguments = (): CfsslError => new CfsslError("too many arguments are provided, please check with usage");
+
+/** Each is PEM. */
+export interface Made {
+  readonly cert?: string;
+  readonly csr?: string;
+  readonly key?: string;
+}
+
+/** For cfssljson. */
+export function print({ io }: Call, { cert, csr, key }: Made): void {
+  io.stdout.write(`${JSON.stringify({ cert, csr, key })}\n`);
+}
+
+/** Does the work of a program, and says why it was refused. @returns the exit code */
+export async function finish(io: ProgramIo, work: () => Promise<void>): Promise<number> {
+  try {
+    await work();
+    return 0;
+  } catch (error) {
+    if (!(error instanceof CfsslError || error instanceof UnmarshalError)) throw error;
+    io.stderr.write(`${error.message}\n`);
+    return error instanceof CfsslError ? error.exitCode : 1;
+  }
+}

@@ -1,0 +1,71 @@
+/** Patterns of any of grep's languages, as one thing that finds them in a line. */
+import { wordCharacter } from "../text/characters.ts";
+import { Expression } from "../text/expression.ts";
+import { ExpressionError } from "../../../base/expressions/expression-error.ts";
+import { PerlExpression } from "../text/perl-expressions.ts";
+import { translate } from "../text/regular-expressions.ts";
+import type { GrepOptions } from "./options.ts";
+
+/** Where something was found in a line. */
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface Matcher {
+  test(line: string): boolean;
+  /** from where on the next line of a text may match; those before it do not */
+  over(text: string): (from: number) => number;
+  /** the first one at or after `from` */
+  find(line: string, from: number): Span | undefined;
+}
+
+type Wanted = Pick<GrepOptions, "language" | "ignoresCase" | "wholeWords" | "wholeLines" | "end">;
+
+/**
+ * @param patterns of which each is enough
+ * @param warn gets what is odd about them
+ * @throws ExpressionError
+ */
+export function matcherOf(patterns: readonly string[], options: Wanted, warn: (text: string) => void): Matcher {
+  const { language, ignoresCase, wholeWords, wholeLines, end } = options;
+  const around = (source: string, word: string): string => (wholeLines ? `^(?:${source})$` : wholeWords ? `(?<!${word})(?:${source})(?!${word})` : source);
+  if (language === "perl") {
+    if (patterns.length > 1) throw new ExpressionError("the -P option only supports a single pattern");
+    return new PerlExpression(patterns[0] ?? "(?!)", ignoresCase, (source) => around(source, "\\w"));
+  }
+  // what one list of keys has and another lacks: an expression of thousands of them would be tried one by one
+  if (language === "fixed" && wholeLines && !ignoresCase && patterns.length > 1) return oneOf(new Set(patterns));
+  const expression = new Expression((wide) => {
+    let groupsBefore = 0;
+    const parts = patterns.map((pattern) => {
+      if (language === "fixed") return { source: pattern.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&"), mayFallShort: false };
+      const part = translate(pattern, { extended: language === "extended", ofSed: false, oneLine: end === "\n", groupsBefore }, wide);
+      groupsBefore += part.groups;
+      if (!wide) for (const warning of part.warnings) warn(warning);
+      return part;
+    });
+    const source = parts.length === 0 ? "(?!)" : parts.length === 1 ? parts[0]!.source : parts.map((part) => `(?:${part.source})`).join("|");
+    return {
+      source: around(source, wordCharacter(wide)),
+      flags: ignoresCase ? "i" : "",
+      mayFallShort: parts.length > 1 || parts.some((part) => part.mayFallShort),
+    };
+  });
+  return {
+    test: (line) => expression.test(line),
+    over: (text) => expression.over(text),
+    find(line, from) {
+      const found = expression.find(line, from);
+      return found === null ? undefined : { start: found.index, end: found.index + found[0].length };
+    },
+  };
+}
+
+function oneOf(lines: ReadonlySet<string>): Matcher {
+  return {
+    test: (line) => lines.has(line),
+    over: () => (from) => from,
+    find: (line, from) => (from === 0 && lines.has(line) ? { start: 0, end: line.length } : undefined),
+  };
+}

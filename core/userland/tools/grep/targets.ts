@@ -1,0 +1,52 @@
+/** What is to be searched: files as they were named, and all that lies in folders. */
+import type { ProgramIo } from "../../../programs/program.ts";
+import { isStandardInput } from "../text/input.ts";
+import { shownName } from "../../../base/platform/node/file-names.ts";
+import { fileError } from "../../../base/platform/system-words.ts";
+import { isLeftOut } from "./globs.ts";
+import type { Glob, GrepOptions } from "./options.ts";
+import { readdirSync, statSync, type Stats } from "../../../base/platform/permissions/fs.ts";
+
+export interface Target {
+  /** to open it by */
+  readonly path: string;
+  /** to tell it by */
+  readonly name: string;
+  readonly isInFolder: boolean;
+}
+
+/** @param complain gets what cannot be searched */
+export function* targetsOf(options: GrepOptions, io: ProgramIo, complain: (text: string) => void): Generator<Target> {
+  const { files, directories, followsLinks, folderGlobs } = options;
+  const folders = folderGlobs.map((pattern): Glob => ({ pattern, includes: false }));
+
+  function* inside(folder: string, shown: string): Generator<Target> {
+    let entries;
+    try {
+      entries = readdirSync(io.path(folder), { withFileTypes: true });
+    } catch (error) {
+      complain(`${shown || folder}: ${fileError(error)}`);
+      return;
+    }
+    for (const entry of entries) {
+      const own = shownName(entry.name);
+      const path = `${folder.replace(/\/+$/, "")}/${own}`;
+      const name = shown === "" ? own : `${shown.replace(/\/+$/, "")}/${own}`;
+      const info: Pick<Stats, "isDirectory" | "isFile"> | undefined =
+        entry.isSymbolicLink() && followsLinks ? statSync(io.path(path), { throwIfNoEntry: false }) : entry;
+      if (info?.isDirectory() === true) {
+        if (!isLeftOut(own, folders, true)) yield* inside(path, name);
+      } else if (info?.isFile() === true && !isLeftOut(own, options.fileGlobs, true)) yield { path, name, isInFolder: true };
+    }
+  }
+
+  if (files.length === 0 && directories === "recurse") return yield* inside(".", "");
+  for (const name of files.length === 0 ? ["-"] : files) {
+    const info = isStandardInput(name) || name === "/dev/null" || name === "" ? undefined : statSync(io.path(name), { throwIfNoEntry: false });
+    if (info?.isDirectory() === true) {
+      if (isLeftOut(name.replace(/(?<=.)\/+$/, ""), folders, false)) continue;
+      if (directories === "recurse") yield* inside(name, name);
+      else if (directories === "read") complain(`${name}: Is a directory`);
+    } else if (name === "-" || !isLeftOut(name, options.fileGlobs, false)) yield { path: name, name: name === "-" ? options.label : name, isInFolder: false };
+  }
+}

@@ -1,0 +1,22 @@
+/** zgrep: grep in files that may be packed. */
+import { gunzipSync } from "node:zlib";
+import type { Program, ProgramIo } from "../../../programs/program.ts";
+import { piecesOf } from "../text/input.ts";
+import { fileError } from "../../../base/platform/system-words.ts";
+import { grepAs, ReadError } from "./index.ts";
+
+const PACKED = Buffer.from([0x1f, 0x8b]);
+
+async function* unpacked(io: ProgramIo, path: string): AsyncGenerator<Buffer> {
+  const parts: Buffer[] = [];
+  try {
+    for await (const piece of piecesOf(io, path)) parts.push(piece);
+  } catch (error) {
+    // gzip reads them, and looks for a packed one at last
+    throw new ReadError(`gzip: ${path}${/\.gz$/.test(path) ? "" : ".gz"}: ${fileError(error)}`);
+  }
+  const all = Buffer.concat(parts);
+  yield all.subarray(0, PACKED.length).equals(PACKED) ? gunzipSync(all) : all;
+}
+
+export const zgrep: Program = grepAs(undefined, unpacked);

@@ -1,0 +1,62 @@
+/** jq itself, with the files and streams of whoever calls it. */
+import type { ProgramIo } from "../../../programs/program.ts";
+import { type Answer, type Question, runInThread } from "./threads.ts";
+
+const INTERRUPTED = 130;
+
+/** An open file: its next piece, which has been asked for already, and the rest. */
+interface Reading {
+  first?: IteratorResult<Buffer> | undefined;
+  readonly pieces: AsyncIterator<Buffer>;
+}
+
+/** @param piecesOf a file by its name; it throws an error of the file system */
+export async function jq(io: ProgramIo, piecesOf: (name: string) => AsyncIterable<Buffer>): Promise<number> {
+  const files = new Map<number, Reading>();
+  let last = 2;
+
+  async function open(name: string): Promise<Answer> {
+    const pieces = piecesOf(name)[Symbol.asyncIterator]();
+    // what is wrong with a file shows with its first piece
+    const first = await pieces.next();
+    files.set(++last, { first, pieces });
+    return { descriptor: last };
+  }
+
+  async function read(descriptor: number): Promise<Answer> {
+    const file = files.get(descriptor) ?? { pieces: io.stdin[Symbol.asyncIterator]() };
+    files.set(descriptor, file);
+    let piece = file.first ?? (await file.pieces.next());
+    file.first = undefined;
+    while (piece.done !== true && piece.value.length === 0) piece = await file.pieces.next();
+    // a copy: all that a view is part of would be sent along
+    return { bytes: new Uint8Array(piece.done === true ? [] : piece.value) };
+  }
+
+  function close(descriptor: number): void {
+    // not awaited: one that waits for its next piece ends only then
+    if (descriptor > 2) void files.get(descriptor)?.pieces.return?.();
+    files.delete(descriptor);
+  }
+
+  async function answer(question: Question): Promise<Answer> {
+    if (question.kind === "open") return open(question.name).catch(failure);
+    if (question.kind === "read") return read(question.descriptor).catch(failure);
+    if (question.kind === "write") {
+      const output = question.descriptor === 1 ? io.stdout : io.stderr;
+      output.write(Buffer.from(question.bytes));
+      await output.drained?.();
+    } else close(question.descriptor);
+    return {};
+  }
+
+  const variables = Object.entries(io.env).flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value}`]));
+  const terminals = [io.stdinIsTerminal, io.stdout.isTerminal, io.stderr.isTerminal];
+  try {
+    return (await runInThread({ argv: io.argv, variables, terminals }, answer, io.signal)) ?? INTERRUPTED;
+  } finally {
+    for (const descriptor of files.keys()) close(descriptor);
+  }
+}
+
+const failure = (error: unknown): Answer => ({ error: (error as NodeJS.ErrnoException).code ?? "EIO" });

@@ -1,0 +1,62 @@
+/** Where openssl's commands read from and write to. */
+import { fileError } from "../../../base/platform/system-words.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { OpensslError } from "./options.ts";
+import { readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
+
+const isStdin = (file: string | undefined): file is undefined | "-" => file === undefined || file === "-" || file === "/dev/stdin";
+
+async function stdinOf(io: ProgramIo): Promise<Buffer> {
+  const parts: Buffer[] = [];
+  for await (const part of io.stdin) parts.push(part);
+  return Buffer.concat(parts);
+}
+
+/** A file as it is, or standard input. @param then what openssl adds where it cannot be opened */
+export async function openInput(io: ProgramIo, file: string | undefined, then = ""): Promise<Buffer> {
+  if (isStdin(file)) return stdinOf(io);
+  try {
+    return readFileSync(io.path(file));
+  } catch (error) {
+    throw new OpensslError(`Can't open "${file}" for reading, ${fileError(error)}${then === "" ? "" : `\n${then}`}`, { cause: error });
+  }
+}
+
+/** The text of a key or a certificate. @param what as openssl calls it: "private key" */
+export async function loadText(io: ProgramIo, file: string | undefined, what: string, then = ""): Promise<string> {
+  if (isStdin(file)) return (await stdinOf(io)).toString("latin1");
+  try {
+    return readFileSync(io.path(file), "latin1");
+  } catch {
+    throw new OpensslError(`Could not open file or uri for loading ${what} from ${file}${then === "" ? "" : `\n${then}`}`);
+  }
+}
+
+function write(io: ProgramIo, file: string | undefined, data: string | Buffer, mode: number, prefix: string): void {
+  if (file === "/dev/null") return;
+  if (file === undefined || file === "-" || file === "/dev/stdout") {
+    io.stdout.write(data);
+    return;
+  }
+  try {
+    writeFileSync(io.path(file), data, { mode });
+  } catch (error) {
+    throw new OpensslError(`${prefix}Can't open "${file}" for writing, ${fileError(error)}`);
+  }
+}
+
+/** To a file, or to standard output. */
+export function writeOutput(io: ProgramIo, file: string | undefined, data: string | Buffer): void {
+  write(io, file, data, 0o644, "");
+}
+
+/** The same for a private key: a new file is its owner's alone. One that is there keeps its mode. */
+export function writePrivate(io: ProgramIo, command: string, file: string | undefined, data: string | Buffer): void {
+  write(io, file, data, 0o600, `${command}: `);
+}
+
+/** The DER values of a PEM text's blocks with such a label. */
+export function pemBlocks(text: string, label: string): Buffer[] {
+  const block = new RegExp(`-----BEGIN (?:${label})-----\\s+([A-Za-z0-9+/=\\s]+)-----END`, "g");
+  return [...text.matchAll(block)].map((match) => Buffer.from(match[1]!, "base64"));
+}

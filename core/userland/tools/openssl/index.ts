@@ -1,0 +1,64 @@
+/**
+ * openssl, as much of it as one needs to make the certificates of a control plane by hand and to look after them. Texts, exit codes and
+ * files are those of OpenSSL 3.0, but for the lines in which it names places in its own source.
+ */
+import { ExitError } from "../../../programs/cobra/command.ts";
+import type { Program, ProgramIo } from "../../../programs/program.ts";
+import { dgst, rand } from "./digest.ts";
+import { ENC_CIPHERS, enc } from "./enc.ts";
+import { ecparam, genpkey, genrsa } from "./generate.ts";
+import { ec, pkey, rsa } from "./key-tools.ts";
+import { DIGESTS, OpensslError, OpensslHelp } from "./options.ts";
+import { req } from "./req.ts";
+import { sClient } from "./s-client.ts";
+import { verify } from "./verify.ts";
+import { x509 } from "./x509.ts";
+
+function version(io: ProgramIo): Promise<number> {
+  io.stdout.write("OpenSSL 3.0.19 (a part of it, by Quorum Lab)\n");
+  return Promise.resolve(0);
+}
+
+const COMMANDS: Readonly<Record<string, (io: ProgramIo, argv: readonly string[]) => Promise<number>>> = {
+  genrsa,
+  genpkey,
+  ecparam,
+  pkey,
+  rsa,
+  ec,
+  req,
+  x509,
+  verify,
+  dgst,
+  enc,
+  s_client: sClient,
+  rand,
+  version,
+};
+
+export const openssl: Program = async (io) => {
+  const [word = "help", ...rest] = io.argv;
+  const name = /^--?help$/.test(word) ? "help" : word;
+  const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
+  if (command === undefined) {
+    // "openssl sha256" is short for "openssl dgst -sha256"
+    if (DIGESTS.split(" ").includes(name)) return openssl({ ...io, argv: ["dgst", `-${name}`, ...rest] });
+    if (name === "base64" || ENC_CIPHERS.includes(name)) return openssl({ ...io, argv: ["enc", `-${name}`, ...rest] });
+    const known = `ere there are ${Object.keys(COMMANDS).join(", ")}.\n`;
+    io.stderr.write(name === "help" ? `H${known}` : `Invalid command '${name}'; h${known}`);
+    return name === "help" ? 0 : 1;
+  }
+  try {
+    return await command(io, rest);
+  } catch (error) {
+    if (error instanceof ExitError) return 130;
+    if (error instanceof OpensslHelp) {
+      io.stderr.write(error.message);
+      return 0;
+    }
+    if (!(error instanceof OpensslError)) throw error;
+    if (io.signal.aborted) return 130;
+    io.stderr.write(`${error.message}\n`);
+    return 1;
+  }
+};

@@ -1,0 +1,63 @@
+/** Our openssl beside the real one: the same certificate, the same text. */
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { plainAddressBook } from "../../../base/platform/address-book.ts";
+import { Authority, newPrivateKey, validity } from "../../../base/tls/authority.ts";
+import { hasOpenssl, needsOpenssl } from "../../../base/tls/testing/authority.ts";
+import { openssl } from "./index.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "quorum-openssl-"));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const authority = Authority.make("etcd-ca", new Date(), 3650);
+const { publicKey } = newPrivateKey();
+writeFileSync(join(folder, "ca.crt"), authority.certificate);
+writeFileSync(
+  join(folder, "m1.crt"),
+  authority.issue({
+    name: "m1",
+    organizations: ["system:masters"],
+    publicKey,
+    hosts: ["m1", "127.0.1.1"],
+    usages: ["server", "client"],
+    ...validity(new Date(), 365),
+  }),
+);
+
+async function ours(argv: readonly string[]): Promise<string> {
+  let out = "";
+  const write = (data: Buffer | string): void => void (out += data.toString());
+  const stream = { write, isTerminal: false };
+  await openssl({
+    argv,
+    env: {},
+    cwd: folder,
+    stdin: (async function* () {})(),
+    stdinIsTerminal: false,
+    stdout: stream,
+    stderr: stream,
+    path: (name) => join(folder, name),
+    addressBook: plainAddressBook,
+    signal: new AbortController().signal,
+  });
+  return out;
+}
+
+describe.skipIf(!hasOpenssl)(`openssl says what the real one says (${needsOpenssl})`, () => {
+  it.each([
+    "x509 -noout -text -in m1.crt",
+    "x509 -noout -text -in ca.crt",
+    "x509 -noout -subject -issuer -dates -serial -in m1.crt",
+    "x509 -in m1.crt -noout -enddate -fingerprint -sha256",
+    "x509 -noout -in m1.crt -ext subjectAltName,keyUsage",
+    "x509 -noout -in m1.crt -checkend 3600",
+    "x509 -in m1.crt",
+    "verify -CAfile ca.crt m1.crt",
+  ])("%s", async (line) => {
+    const theirs = execFileSync("openssl", line.split(" "), { cwd: folder, encoding: "utf8" });
+    expect(await ours(line.split(" "))).toBe(theirs);
+  });
+});

@@ -1,0 +1,59 @@
+/** The words that lock a private key or a file: from where -passin and -passout say, or asked for. */
+import { ExitError } from "../../../programs/cobra/command.ts";
+import { askPassword } from "../../../programs/password-prompt.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { OpensslError } from "./options.ts";
+import { readFileSync } from "../../../base/platform/permissions/fs.ts";
+
+/** @param source as openssl's options name it: pass:WORDS, env:NAME or file:PATH */
+function passPhraseFrom(io: ProgramIo, source: string): string {
+  const [, kind = "", rest = ""] = /^(pass|env|file):(.*)$/s.exec(source) ?? [];
+  const words = kind === "pass" ? rest : kind === "env" ? io.env[rest] : kind === "file" ? firstLineOf(io, rest) : undefined;
+  if (words === undefined) throw new OpensslError(`Invalid password argument, starting with "${source.slice(0, 5)}"\nError getting passwords`);
+  return words;
+}
+
+function firstLineOf(io: ProgramIo, file: string): string {
+  try {
+    return readFileSync(io.path(file), "utf8").split(/\r?\n/)[0]!;
+  } catch {
+    throw new OpensslError(`Can't open file ${file}\nError getting password`);
+  }
+}
+
+/** Prompts go beside what may be written to a pipe. */
+const ask = async (io: ProgramIo, prompt: string): Promise<string> => {
+  try {
+    return await askPassword({ ...io, stdout: io.stderr }, prompt);
+  } catch (error) {
+    if (error instanceof ExitError) throw error;
+    // stdin has no more
+    return "";
+  }
+};
+
+/** For a key that is locked. */
+export function openingPhrase(io: ProgramIo, source: string | undefined, file: string): Promise<string> {
+  return source === undefined ? ask(io, `Enter pass phrase for ${file}:`) : Promise.resolve(passPhraseFrom(io, source));
+}
+
+const LEAST = 4;
+
+/** For a key that is to be locked: asked for twice. */
+export async function lockingPhrase(io: ProgramIo, source: string | undefined): Promise<string> {
+  if (source !== undefined) return passPhraseFrom(io, source);
+  const first = await ask(io, "Enter PEM pass phrase:");
+  if (first.length < LEAST) throw new OpensslError("Error writing key: the pass phrase must have at least 4 characters");
+  if ((await ask(io, "Verifying - Enter PEM pass phrase:")) !== first) throw new OpensslError("Verify failure\nError writing key");
+  return first;
+}
+
+/** For `enc`. */
+export async function encryptionPassword(io: ProgramIo, source: string | undefined, cipher: string, opens: boolean): Promise<string> {
+  if (source !== undefined) return passPhraseFrom(io, source);
+  const prompt = `enter ${cipher.toUpperCase()} ${opens ? "de" : "en"}cryption password:`;
+  const first = await ask(io, prompt);
+  if (first === "") throw new OpensslError("bad password read");
+  if (!opens && (await ask(io, `Verifying - ${prompt}`)) !== first) throw new OpensslError("Verify failure\nbad password read");
+  return first;
+}

@@ -1,0 +1,84 @@
+/** Private keys of openssl's commands: made, read and written. */
+import { type KeyObject, createPrivateKey, createPublicKey, generateKeyPair } from "node:crypto";
+import { promisify } from "node:util";
+import { rsaKey } from "../../../base/tls/rsa-key.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { loadText } from "./files.ts";
+import { CIPHERS, OpensslError, type OpensslOptions } from "./options.ts";
+import { lockingPhrase, openingPhrase } from "./pass-phrase.ts";
+
+const generate = promisify(generateKeyPair);
+
+const makeEd25519 = async (): Promise<KeyObject> => (await generate("ed25519")).privateKey;
+/** @throws where there is no such curve */
+export const makeEc = async (curve: string): Promise<KeyObject> => (await generate("ec", { namedCurve: curve })).privateKey;
+
+/** A key of the kind that `-newkey` and `-algorithm` name, with what -pkeyopt says of it; undefined where that cannot be made. */
+export async function makeKey(kind: string, options: readonly string[]): Promise<KeyObject | undefined> {
+  const given = new Map(options.map((option) => [option.split(":")[0]!, option.slice(option.indexOf(":") + 1)]));
+  switch (kind.toLowerCase()) {
+    case "rsa":
+      return rsaKey(Number(given.get("rsa_keygen_bits") ?? 2048));
+    case "ec":
+      return given.has("ec_paramgen_curve") ? makeEc(given.get("ec_paramgen_curve")!) : undefined;
+    case "ed25519":
+      return makeEd25519();
+    default:
+      return undefined;
+  }
+}
+
+/** @param what as openssl calls it: "private key", "CA private key". @throws OpensslError */
+export async function loadPrivateKey(io: ProgramIo, file: string | undefined, what: string, passIn: string | undefined): Promise<KeyObject> {
+  const key = await loadKey(io, file, what, passIn);
+  if (key.type !== "private") throw new OpensslError(`Could not read ${what} from ${file ?? "<stdin>"}`);
+  return key;
+}
+
+/** @throws where it is no key in any form */
+function keyOfDer(key: Buffer): KeyObject {
+  for (const type of ["pkcs8", "pkcs1", "sec1"] as const) {
+    try {
+      return createPrivateKey({ key, format: "der", type });
+    } catch {
+      // perhaps the next form
+    }
+  }
+  return createPublicKey({ key, format: "der", type: "spki" });
+}
+
+/** A private key, or a public one where the file has no other. @throws OpensslError */
+export async function loadKey(io: ProgramIo, file: string | undefined, what: string, passIn: string | undefined): Promise<KeyObject> {
+  const text = await loadText(io, file, what);
+  const locked = /ENCRYPTED/.test(text);
+  const passphrase = locked ? await openingPhrase(io, passIn, file ?? "<stdin>") : undefined;
+  try {
+    if (!text.includes("-----BEGIN")) return keyOfDer(Buffer.from(text, "latin1"));
+    if (!/PRIVATE KEY-----/.test(text)) return createPublicKey(/-----BEGIN PUBLIC KEY-----[^-]+-----END PUBLIC KEY-----/.exec(text)?.[0] ?? "");
+    return createPrivateKey({ key: text, ...(passphrase !== undefined && { passphrase }) });
+  } catch {
+    throw new OpensslError(`Could not read ${what} from ${file ?? "<stdin>"}`);
+  }
+}
+
+const NODE_CIPHERS: Readonly<Record<string, string>> = { aes128: "aes-128-cbc", aes192: "aes-192-cbc", aes256: "aes-256-cbc", des3: "des-ede3-cbc" };
+
+/** The cipher among a command's options. */
+export function cipherOf(options: OpensslOptions): string | undefined {
+  const name = CIPHERS.split(" ").find((one) => options.has(one));
+  return name === undefined ? undefined : (NODE_CIPHERS[name] ?? name);
+}
+
+/** @param form that of PKCS#8, or the older one that each kind of key has for itself */
+export async function privateKeyText(
+  io: ProgramIo,
+  key: KeyObject,
+  form: "pkcs8" | "traditional",
+  cipher: string | undefined,
+  passOut: string | undefined,
+): Promise<string> {
+  const own = key.asymmetricKeyType === "rsa" ? "pkcs1" : key.asymmetricKeyType === "ec" ? "sec1" : "pkcs8";
+  const type = form === "pkcs8" ? "pkcs8" : own;
+  const lock = cipher === undefined ? {} : { cipher, passphrase: await lockingPhrase(io, passOut) };
+  return key.export({ type, format: "pem", ...lock }).toString();
+}

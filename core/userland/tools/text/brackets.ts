@@ -1,0 +1,66 @@
+/** `[a-z_]`, `[^[:space:]]`: POSIX' bracket expressions as JavaScript's. */
+import { type Alphabet, classNamed, member, noneOf } from "./characters.ts";
+import { readEscape } from "./escapes.ts";
+import { ExpressionError } from "../../../base/expressions/expression-error.ts";
+
+const UNMATCHED = "Unmatched [, [^, [:, [., or [=";
+
+interface Bracket {
+  readonly source: string;
+  /** where the text goes on behind it */
+  readonly end: number;
+}
+
+/**
+ * @param start behind the opening bracket
+ * @param escapes `\n` and its like count, as in sed; otherwise a backslash is one
+ */
+export function readBracket(text: string, start: number, alphabet: Alphabet, escapes: boolean): Bracket {
+  const { wide } = alphabet;
+  let at = start;
+  const isNegated = text[at] === "^";
+  if (isNegated) at++;
+  const first = at;
+  if (first === text.length) throw new ExpressionError("Invalid regular expression");
+  let members = "";
+
+  /** A single character, or the class that stands there. */
+  const one = (): { readonly char: string } | { readonly members: string } => {
+    const named = text[at] === "[" ? text[at + 1] : undefined;
+    if (named === ":" || named === "." || named === "=") {
+      const close = text.indexOf(`${named}]`, at + 2);
+      if (close < 0) throw new ExpressionError(UNMATCHED);
+      const name = text.slice(at + 2, close);
+      at = close + 2;
+      if (named === ":") {
+        const found = classNamed(name, wide);
+        if (found === undefined) throw new ExpressionError("Invalid character class name");
+        return { members: found };
+      }
+      if ([...name].length !== 1) throw new ExpressionError("Invalid collation character");
+      return named === "=" ? { members: member(name, wide) } : { char: name };
+    }
+    const escaped = escapes && text[at] === "\\" ? readEscape(text.slice(at + 1)) : undefined;
+    const char = escaped?.text ?? String.fromCodePoint(text.codePointAt(at)!);
+    at += escaped === undefined ? char.length : escaped.length + 1;
+    return { char };
+  };
+
+  while (at < text.length && (text[at] !== "]" || at === first)) {
+    const from = one();
+    const isRange = text[at] === "-" && at + 1 < text.length && text[at + 1] !== "]";
+    if (isRange) at++;
+    const to = isRange ? one() : from;
+    // `[a-z-_]`: no range begins where one has ended
+    if (isRange && text[at] === "-" && at + 1 < text.length && text[at + 1] !== "]") throw new ExpressionError("Invalid range end");
+    if ("members" in from || "members" in to) {
+      if (isRange) throw new ExpressionError("Invalid range end");
+      members += "members" in from ? from.members : "";
+    } else {
+      if (to.char.codePointAt(0)! < from.char.codePointAt(0)!) throw new ExpressionError("Invalid range end");
+      members += isRange ? `${member(from.char, wide)}-${member(to.char, wide)}` : member(from.char, wide);
+    }
+  }
+  if (at >= text.length) throw new ExpressionError(UNMATCHED);
+  return { source: isNegated ? noneOf(members, alphabet) : `[${members}]`, end: at + 1 };
+}

@@ -1,0 +1,35 @@
+/** Plain TCP from a host, for nc and bash's /dev/tcp. As for curl, nothing lies beyond the lab. */
+import { once } from "node:events";
+import { connect, isIPv4, type Socket } from "node:net";
+import type { Address, AddressBook } from "../../base/platform/address-book.ts";
+
+const PORT_MAX = 65_535;
+const WORDS: Readonly<Record<string, string>> = {
+  ECONNREFUSED: "Connection refused",
+  EHOSTUNREACH: "No route to host",
+  ENOTFOUND: "Name or service not known",
+  ABORT_ERR: "Connection timed out",
+};
+
+/** A lab's hosts are loopback addresses; a name that its book does not know would lead out of it. */
+export const isInLab = ({ host }: Address): boolean => host === "::1" || (isIPv4(host) && host.startsWith("127."));
+
+/** Later errors end the socket, and nothing else. @throws what {@link dialError} has words for */
+export async function dial(book: AddressBook, address: Address, signal: AbortSignal): Promise<Socket> {
+  const place = book.resolve(address);
+  if (!isInLab(place) || !(address.port >= 1 && address.port <= PORT_MAX)) throw Object.assign(new Error("not in the lab"), { code: "ENOTFOUND" });
+  const socket = connect(place).on("error", () => undefined);
+  book.dialled?.(socket, address);
+  try {
+    await once(socket, "connect", { signal });
+    return socket;
+  } catch (error) {
+    socket.destroy();
+    throw error;
+  }
+}
+
+export function dialError(error: unknown): string {
+  const { code = "", message } = error as NodeJS.ErrnoException;
+  return WORDS[code] ?? message;
+}

@@ -1,0 +1,73 @@
+/**
+ * Releases of etcd, Kubernetes and cfssl, for hosts on which a control plane is installed from nothing. The addresses are those of the
+ * real releases; what comes is made here, of the lab's own programs, so that it also works without a network.
+ */
+import { hash } from "node:crypto";
+import { buffer } from "node:stream/consumers";
+import { gzipSync } from "node:zlib";
+import { writeTar } from "../tar-archive.ts";
+import { isEtcdMinor, minorOf, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
+import { KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
+import { podNetworkAt } from "./pod-networks.ts";
+
+const PLACE =
+  /^https:\/\/(?:github\.com\/etcd-io\/etcd\/releases\/download|github\.com\/coreos\/etcd\/releases\/download|storage\.googleapis\.com\/etcd)\/v(\d+\.\d+\.\d+)\/(etcd-v[\d.]+-[a-z]+-[a-z0-9]+)\.tar\.gz$/;
+
+const README = "etcd, etcdctl and etcdutl of this lab, laid out as in etcd's own release archives.\nNothing was downloaded from the network.\n";
+
+const NODE = ["kubectl", "kubeadm", "kubelet", "kube-proxy"];
+const SERVER = [...NODE, "kube-apiserver", "kube-scheduler", "kube-controller-manager"];
+const BUNDLES: Readonly<Record<string, readonly string[]>> = { client: ["kubectl"], node: NODE, server: SERVER };
+
+const KUBERNETES_PLACE = String.raw`^https://(?:(?:cdn\.)?dl\.k8s\.io|storage\.googleapis\.com/kubernetes-release)/(?:release/)?`;
+const STABLE = new RegExp(String.raw`${KUBERNETES_PLACE}stable\.txt$`);
+const BUNDLE = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/kubernetes-(client|node|server)-linux-\w+\.tar\.gz$`);
+/** Kubernetes' programs also come as they are. */
+const KUBERNETES = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/bin/linux/\w+/(${SERVER.join("|")})(\.sha256)?$`);
+
+/** So do cfssl's, under two addresses that guides name. */
+const CFSSL = /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\/v[\d.]+|pkg\.cfssl\.org\/R[\d.]+)\/(cfssl|cfssljson|cfssl-certinfo)_[\w.-]+$/;
+
+/** Nothing is signed by it: a lab's packages come from nowhere. */
+const PACKAGE_KEY = /^https:\/\/(pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/;
+const NO_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n${btoa("Made by this lab: nothing was downloaded.\n")}\n-----END PGP PUBLIC KEY BLOCK-----\n`;
+
+/** @returns the version of etcd that runs in place of an unavailable one */
+export type EtcdSubstitute = (unavailable: string) => string;
+
+/**
+ * The archive or the program behind an address; undefined where it is no release that the lab has.
+ * @param substitute asked for a release of etcd whose minor version the lab does not have
+ */
+export async function releaseAt(url: string, substitute: EtcdSubstitute): Promise<Buffer | undefined> {
+  if (PACKAGE_KEY.test(url)) return Buffer.from(NO_KEY);
+  const network = podNetworkAt(url);
+  if (network !== undefined) return Buffer.from(network);
+  if (STABLE.test(url)) return Buffer.from(KUBERNETES_VERSION);
+  const [, alone, sum] = KUBERNETES.exec(url) ?? CFSSL.exec(url) ?? [];
+  if (alone !== undefined) return Buffer.from(sum === undefined ? programFile(alone) : hash("sha256", programFile(alone)));
+  const bundle = BUNDLE.exec(url)?.[1];
+  if (bundle !== undefined) return archiveOf(`kubernetes/${bundle}/bin`, BUNDLES[bundle]!);
+  const [, version = "", folder] = PLACE.exec(url) ?? [];
+  return folder === undefined
+    ? undefined
+    : archiveOf(folder, ["etcd", "etcdctl", "etcdutl"], isEtcdMinor(minorOf(version)) ? version : substitute(version), README);
+}
+
+async function archiveOf(folder: string, programs: readonly string[], version?: string, readme?: string): Promise<Buffer> {
+  const at = Math.floor(Date.now() / 1000);
+  const archive = writeTar(async (add) => {
+    await add({ path: `${folder}/`, kind: "folder", mode: 0o755, size: 0, target: "", at });
+    const file = (name: string, text: string, mode: number): Promise<void> =>
+      add({ path: `${folder}/${name}`, kind: "file", mode, size: Buffer.byteLength(text), target: "", at }, Buffer.from(text));
+    for (const program of programs) await file(program, programFile(program, version), 0o755);
+    if (readme !== undefined) await file("README.md", readme, 0o644);
+  });
+  return gzipSync(await buffer(archive));
+}
+
+/** A program of the lab as a file of a host: it calls the one that every host has. @param version of etcd that it is; absent: the lab's */
+export function programFile(program: string, version?: string): string {
+  const named = version === undefined ? "" : `${VERSION_VARIABLE}=${version} `;
+  return `#!/bin/sh\n# ${program} of this lab: the same program as dist/bin/${program}\n${named}/usr/bin/${program} "$@"\n`;
+}

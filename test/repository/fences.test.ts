@@ -1,0 +1,78 @@
+/** The fences of the house really bite: one deliberate violation a rule, in a copy of the folder map, must be reported. */
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+
+const project = fileURLToPath(new URL("../../", import.meta.url));
+
+/** importing file, imported file or package, words the report must contain */
+const violations = [
+  ["core/etcd/raft/a.ts", "core/etcd/wal/b.ts", "core/etcd/raft imports only what stands below it"],
+  ["core/etcd/bbolt/a.ts", "core/etcd/mvcc/b.ts", "core/etcd/bbolt imports only what stands below it"],
+  ["core/base/proto/a.ts", "core/etcd/server/b.ts", "core/base/proto imports only what stands below it"],
+  ["core/etcd/mvcc/a.ts", "core/etcd/rpc/b.ts", "core/etcd/mvcc imports only what stands below it"],
+  ["core/etcd/server/a.ts", "core/programs/etcd/b.ts", "core/etcd/server imports only what stands below it"],
+  ["core/etcd/client/a.ts", "core/etcd/rpc/b2.ts", "core/etcd/client imports only what stands below it"],
+  ["core/etcd/grpc-proxy/a.ts", "core/programs/etcd/b3.ts", "core/etcd/grpc-proxy imports only what stands below it"],
+  ["core/etcd/rpc/a2.ts", "core/etcd/grpc-proxy/b.ts", "core/etcd/rpc imports only what stands below it"],
+  ["core/userland/a.ts", "core/lab/b.ts", "core/userland imports only what stands below it"],
+  ["core/programs/etcdctl/a.ts", "core/etcd/backend/b.ts", "core/programs/etcdctl imports only what stands below it"],
+  ["core/contract/a.ts", "core/lab/b3.ts", "core/contract imports only what stands below it"],
+  ["core/lab/c.ts", "core/drills/b.ts", "core/lab imports only what stands below it"],
+  ["core/drills/a.ts", "core/etcd/server/b5.ts", "core/drills imports only what stands below it"],
+  ["core/api/a.ts", "core/etcd/server/b6.ts", "core/api imports only what stands below it"],
+  ["core/somewhere/a.ts", "core/base/proto/b.ts", "no folder of core without a rule"],
+  ["renderer/a.ts", "core/lab/b4.ts", "renderer imports only the contract of the lab"],
+  ["core/lab/a.ts", "electron/b.ts", "core knows neither electron nor svelte"],
+  ["core/etcd/rpc/a.ts", "@grpc/grpc-js", "grpc-js and etcd3 are for tests"],
+] as const;
+
+describe("import directions", () => {
+  let folder: string;
+  let report: string;
+
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), "fences-"));
+    symlinkSync(join(project, "test/node_modules"), join(folder, "node_modules"));
+    writeFileSync(
+      join(folder, "tsconfig.json"),
+      JSON.stringify({ compilerOptions: { module: "esnext", moduleResolution: "bundler", allowImportingTsExtensions: true, noEmit: true } }),
+    );
+    const write = (path: string, text: string): void => {
+      mkdirSync(dirname(join(folder, path)), { recursive: true });
+      writeFileSync(join(folder, path), text);
+    };
+    for (const [from, to] of violations) {
+      const isFile = to.endsWith(".ts");
+      const depth = from.split("/").length - 1;
+      write(from, `import { thing } from "${isFile ? `${"../".repeat(depth)}${to}` : to}";\nexport const used = thing;\n`);
+      if (isFile) write(to, "export const thing = 1;\n");
+    }
+    write("test/one.ts", 'import { two } from "./two.ts";\nexport const one = (): number => two();\n');
+    write("test/two.ts", 'import { one } from "./one.ts";\nexport const two = (): number => one();\n');
+    const program = join(project, "test/node_modules/dependency-cruiser/bin/dependency-cruise.mjs");
+    try {
+      report = execFileSync(process.execPath, [program, "--config", join(project, ".dependency-cruiser.cjs"), "core", "renderer", "electron", "test"], {
+        cwd: folder,
+        encoding: "utf8",
+      });
+    } catch (error) {
+      // it ends with the number of violations
+      report = String((error as { stdout: unknown }).stdout);
+    }
+  });
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+  for (const [from, to, rule] of violations) {
+    test(`${from} may not import ${to}`, () => {
+      const line = report.split("\n").find((one) => one.includes(rule) && one.includes(from));
+      expect(line, report).toBeDefined();
+    });
+  }
+  test("cycles are reported", () => {
+    expect(report).toMatch(/no cycles: test\/(one|two)\.ts/);
+  });
+});

@@ -1,0 +1,57 @@
+/** What pages say of programs is made from the programs: `npm test -- test/repository/pages.test.ts -u` writes it anew. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { DrillLibrary } from "../../core/drills/index.ts";
+import { FAULT_USAGE } from "../../core/userland/commands/fault.ts";
+import { ownCommands } from "../../core/userland/commands/index.ts";
+import { USAGE } from "../../core/cli/arguments.ts";
+import { text } from "../../renderer/text/index.ts";
+import { KNOWN_DIFFERENCES } from "../peers/differential/known-differences.ts";
+
+const root = join(import.meta.dirname, "../..");
+
+const printed = (output: string): string => `\`\`\`\n${output.trimEnd()}\n\`\`\``;
+const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
+  [head, head.map(() => "---"), ...rows].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
+
+function drills(): string {
+  const library = new DrillLibrary(join(root, "resources/drills"));
+  const all = library
+    .names()
+    .map((name) => library.read(name, 1))
+    .sort((a, b) => a.level - b.level || a.minutes - b.minutes || a.name.localeCompare(b.name));
+  return table(
+    ["Drill", "Task", "Level", "Minutes"],
+    all.map(({ name, title, level, minutes }) => [`\`${name}\``, title, String(level), String(minutes)]),
+  );
+}
+
+/** between `<!-- name -->` and `<!-- /name -->` of a page */
+const blocks: Readonly<Record<string, () => string>> = {
+  "quorum-lab": () => printed(USAGE),
+  terminal: () =>
+    [...ownCommands.keys()]
+      .sort()
+      .map((name) => `\`${name}\``)
+      .join(", "),
+  fault: () => printed(FAULT_USAGE),
+  keys: () =>
+    table(
+      ["Keys", "What they do"],
+      text.shortcuts.rows.map(([keys = "", what = ""]) => [keys.replaceAll("`", "backtick"), what]),
+    ),
+  drills,
+  versions: () =>
+    table(
+      ["Real member", "What differs", "Where etcd does it"],
+      Object.entries(KNOWN_DIFFERENCES).flatMap(([version, all]) => all.map(({ what, source }) => [version, what, source])),
+    ),
+};
+
+it.each(["commands", "compatibility", "drills"])("docs/%s.md says what programs say", async (name) => {
+  const path = join(root, "docs", `${name}.md`);
+  const page = readFileSync(path, "utf8");
+  const made = page.replace(/<!-- ([\w-]+) -->[^]*?<!-- \/\1 -->/g, (_, block: string) => `<!-- ${block} -->\n${blocks[block]!()}\n<!-- /${block} -->`);
+  await expect(made).toMatchFileSnapshot(path);
+});
